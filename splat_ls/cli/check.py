@@ -9,7 +9,6 @@ from typing import BinaryIO, Final, TypeAlias
 
 import click
 
-from splat_ls.analysis.settings import Severity
 from splat_ls.cli.formats.text import concise, counted, full, statistics, summary
 from splat_ls.cli.links import in_modules, merged
 from splat_ls.cli.linter import Linter, Selection
@@ -17,6 +16,7 @@ from splat_ls.cli.options import given_paths
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.report import Report
 from splat_ls.cli.targets import STDIN, STDIN_NAME, find_files
+from splat_ls.lint.settings import Severity
 
 Format: TypeAlias = "Callable[[Sequence[Report]], Iterable[str]]"
 

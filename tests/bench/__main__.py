@@ -23,8 +23,8 @@ from pathlib import Path
 from statistics import median, quantiles
 from time import perf_counter
 
-from splat_ls.analysis.checker import FindingCache
-from splat_ls.analysis.settings import Settings
+from splat_ls.lint.checker import FindingCache
+from splat_ls.lint.settings import Settings
 from splat_ls.module.module import Module
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree

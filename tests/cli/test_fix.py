@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.analysis.rule import Rule
 from splat_ls.cli.atomic import replace_text
+from splat_ls.lint.rule import Rule
 from splat_ls.rules import RULES
 from tests.cli.conftest import CommandLine
 

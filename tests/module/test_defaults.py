@@ -96,7 +96,7 @@ def test_defaults_of_some_variables() -> None:
 def test_what_is_read_by_default_is_noted() -> None:
     module = module_of(VARIABLES)
     for _ in range(2):
-        _, reads = module.reads(lambda: module.by_default.value("terraform_data.a"))
+        _, reads = module.track_dependencies(lambda: module.by_default.value("terraform_data.a"))
         assert reads == {"terraform_data.a", "terraform_data.a.*", "var.on"}
 
 

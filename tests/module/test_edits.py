@@ -49,7 +49,7 @@ def test_what_an_edit_changes(old: str, new: str, changed: set[str]) -> None:
 def test_what_a_value_depends_on() -> None:
     module = module_of(MODULE)
     for _ in range(2):  # The second time, everything is known.
-        _, reads = module.reads(lambda: module.value("output.o"))
+        _, reads = module.track_dependencies(lambda: module.value("output.o"))
         assert reads >= {"output.o", "terraform_data.a", "local.ids", "local.other", "var.list"}
-    assert module.reads(lambda: module.value("var.gone"))[1] == {"var.gone"}
-    assert module.reads(lambda: module.declaration("local.other"))[1] == {"local.other"}
+    assert module.track_dependencies(lambda: module.value("var.gone"))[1] == {"var.gone"}
+    assert module.track_dependencies(lambda: module.declaration("local.other"))[1] == {"local.other"}

@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.module.names import look_up
+from splat_ls.module.resolve import look_up
 from splat_ls.schemas.table import argument_type, resource_schema
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.scope import Scope

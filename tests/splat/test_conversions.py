@@ -7,11 +7,11 @@ from typing import Any
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from splat_ls.analysis.checker import check_once
-from splat_ls.analysis.context import Context, contexts
-from splat_ls.analysis.settings import Settings
-from splat_ls.assists.actions import safe_edits
+from splat_ls.ide.code_actions import safe_edits
+from splat_ls.lint.checker import check_once
+from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.semantic.context import Context, contexts
 from splat_ls.splat.from_for import from_for
 from splat_ls.splat.site import splat_sites
 from splat_ls.splat.to_for import to_for

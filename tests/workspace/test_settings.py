@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.analysis.settings import Settings, Severity
+from splat_ls.lint.settings import Settings, Severity
 from splat_ls.workspace.settings import read_settings, read_settings_file
 
 CODES = ("legacy-splat", "map-splat")

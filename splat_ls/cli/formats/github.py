@@ -10,8 +10,8 @@ from typing import Final
 
 from click import format_filename
 
-from splat_ls.analysis.settings import Severity
 from splat_ls.cli.report import Report, relative_path, repository
+from splat_ls.lint.settings import Severity
 
 _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from typing import Final
 
-from splat_ls.analysis.settings import Severity
 from splat_ls.cli.report import Report, fingerprints, repository
+from splat_ls.lint.settings import Severity
 
 _SEVERITIES: Final = {Severity.ERROR: "critical", Severity.WARNING: "major"}
 

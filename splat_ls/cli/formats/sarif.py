@@ -13,9 +13,9 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from splat_ls import __version__
-from splat_ls.analysis.rule import Rule
-from splat_ls.analysis.settings import Severity
 from splat_ls.cli.report import RULES_URL, Region, Report, fingerprints, relative_path, repository
+from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
 
 _SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"

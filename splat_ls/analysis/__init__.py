@@ -1,1 +1,0 @@
-"""What's wrong in a file, and how to fix it."""

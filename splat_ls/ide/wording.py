@@ -1,0 +1,86 @@
+"""Phrases that the sentences about splats, loops and functions have in common."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from splat_ls.fixes.fix import shortened
+from splat_ls.module.declaration import Repetition
+from splat_ls.semantic.context import Context
+from splat_ls.splat.text import one_line
+from splat_ls.syntax.nodes import Call, Conditional, Expression, Number, unwrap
+from splat_ls.text.markup import code_span
+from splat_ls.value.value import Tristate
+
+_MAX_CODE: Final = 40
+_ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
+_ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
+
+
+def code(text: str) -> str:
+    """Returns code as a part of a sentence, on one line and not too long."""
+    text = one_line(text)
+    return code_span(shortened(text, text, _MAX_CODE))
+
+
+def short_code(text: str) -> str | None:
+    """Returns code as a part of a sentence, None if it's too long to be read there."""
+    text = one_line(text)
+    return code_span(text) if len(text) <= _MAX_CODE else None
+
+
+@dataclass(frozen=True, slots=True)
+class Elements:
+    """What people call the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
+
+    name: str
+    count: int | None = None
+    is_switch: bool = False
+
+    @property
+    def each(self) -> str:
+        if self.count is None:
+            return f"each {self.name}"
+        return f"the only {self.name}" if self.count == 1 else f"each of the {self.count} {self.name}s"
+
+
+def elements(context: Context, source: Expression) -> Elements:
+    """Returns the elements of what a splat or a loop in `context` goes over."""
+    value, source = context.value(source), unwrap(source)
+    if isinstance(source, Call) and source.name == "values" and len(source.arguments) == 1:
+        value, source = context.value(source.arguments[0]), source.arguments[0]
+    block = context.module.declaration(value.origin) if value.origin else None
+    if block and (block.repetition is not Repetition.COUNT or block.address != _address(context, source)):
+        block = None
+    count = value.length if value.is_complete and value.sensitive is not Tristate.YES else None
+    is_switch = block is not None and _is_switch(context.module.definition(block.expression("count")))
+    return Elements("instance" if block or value.instances else "element", count, is_switch)
+
+
+def _address(context: Context, reference: Expression) -> str:
+    """Returns the address that a reference would have if it's one of a whole block."""
+    return context.one_line_of(reference).removeprefix("resource.")
+
+
+def _is_switch(count: Expression | None) -> bool:
+    """Returns whether `count` is `… ? 1 : 0`."""
+    if not isinstance(count, Conditional):
+        return False
+    return all(isinstance(arm, Number) and arm.text in ("0", "1") for arm in (unwrap(count.yes), unwrap(count.no)))
+
+
+def of_path(path: str) -> str:
+    """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
+    name = _ONE_NAME.fullmatch(path)
+    return f"the {code(name[1] or name[2])} of" if name else f"{code(path.removeprefix('.'))} of"
+
+
+def ordinal(index: int) -> str | None:
+    """Returns the word for the element at an index, None if people would use a number."""
+    return _ORDINALS[index] if 0 <= index < len(_ORDINALS) else None
+
+
+def capitalized(sentence: str) -> str:
+    return sentence[:1].upper() + sentence[1:]

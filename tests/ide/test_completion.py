@@ -1,0 +1,113 @@
+"""What's offered after a dot. `$0` is the cursor."""
+
+from __future__ import annotations
+
+import pytest
+
+from splat_ls.ide.completion import Completion, complete
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import TextEdit, apply_edits
+from tests.module.support import module_of
+
+MODULE = """
+variable "pools" {
+  type = list(object({ node-pool = string, labels = map(string), taints = list(object({ key = string })) }))
+}
+resource "aws_instance" "web" { count = var.number }
+resource "aws_subnet" "private" { for_each = toset(["a", "b"]) }
+resource "aws_unheard_of" "new" { count = 2 }
+resource "unheardof_thing" "x" { count = 2 }
+data "aws_availability_zones" "all" { count = 2 }
+"""
+
+
+def completion(text: str) -> tuple[str, Completion | None]:
+    text, offset = MODULE + text.replace("$0", ""), len(MODULE) + text.index("$0")
+    return text, complete(Tree.of(text), module_of(text), offset)
+
+
+def offered(value: str) -> list[str]:
+    _, found = completion(f"locals {{\n  x = {value}\n}}\n")
+    return [f"{name} {type_}" for name, type_ in found.types.items()] if found else []
+
+
+@pytest.mark.parametrize(
+    ("value", "some"),
+    [
+        ("var.pools[*].$0", ["labels map(string)", "node-pool string", "taints list(object({ key = string }))"]),
+        ("var.pools.*.$0", ["node-pool string"]),
+        ("var.pools[*].taints[*].$0", ["key string"]),
+        ("var.pools[*].taints[0].$0", ["key string"]),
+        ("[for pool in var.pools : pool.$0]", ["node-pool string"]),
+        ("{ for pool in var.pools : pool.$0 => 1 }", ["node-pool string"]),
+        ('"%{ for pool in var.pools }${pool.$0}%{ endfor }"', ["node-pool string"]),
+        ("aws_instance.web[*].$0", ["id string", "arn string", "ami string", "vpc_security_group_ids set(string)"]),
+        ("aws_instance.web[*].root_block_device[0].$0", ["volume_size number"]),
+        ("aws_instance.web.*.tags[0].$0", []),
+        ("values(aws_subnet.private)[*].$0", ["cidr_block string"]),
+        ("[for key, subnet in aws_subnet.private : subnet.$0]", ["cidr_block string"]),
+        ("data.aws_availability_zones.all[*].$0", ["names list(string)"]),
+    ],
+)
+def test_attributes(value: str, some: list[str]) -> None:
+    assert set(some) <= set(offered(value))
+    assert bool(some) is bool(offered(value))
+
+
+def test_the_most_used_ones_come_first() -> None:
+    assert [each.split()[0] for each in offered("aws_subnet.private[*].$0")[:3]] == [
+        "id",
+        "arn",
+        "assign_ipv6_address_on_creation",
+    ]
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        "aws_instance.web.$0",
+        "aws_instance.web[0].$0",
+        "aws_instance.$0",
+        "var.$0",
+        "aws_instance.web[*]$0",
+        "aws_instance.web[*].added_next_year.$0",
+        "aws_unheard_of.new[*].$0",
+        "unheardof_thing.x[*].$0",
+        "[for key, subnet in aws_subnet.private : key.$0]",
+        '"aws_instance.web[*].$0"',
+        "1 # aws_instance.web[*].$0",
+    ],
+)
+def test_nothing_elsewhere(value: str) -> None:
+    assert [each for each in offered(value) if not each.startswith("id ")] == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "locals {\n  x = var.pools[*].$0\n",
+        "locals {\n  x = var.pools[*].$0\n\n\n",
+        "locals {\n  x = var.pools[*].$0",
+        'locals {\n  x = join(",", var.pools[*].$0\n}\n',
+        'locals {\n  x = join(",", var.pools[*].$0\n  y = 1\n}\n',
+        "locals {\n  x = [for pool in var.pools : pool.$0\n}\n",
+        "locals {\n  x = {\n    a = var.pools[*].$0\n    b = 1\n  }\n}\n",
+        'locals {\n  x = "${var.pools[*].$0\n}\n',
+        "locals {\n  x = <<-EOT\n    ${join(var.pools[*].$0\n  EOT\n}\n",
+        "locals {\n  x = var.number == 1 ? var.pools[*].$0\n}\n",
+        'locals {\n  x = var.pools[*].$0\nresource "a" "b" {}\n',
+        'resource "a" "b" {\n  c {\n    x = var.pools[*].$0\n',
+        "locals {\r\n  x = var.pools[*].$0\r\n",
+    ],
+)
+def test_code_that_is_not_finished(text: str) -> None:
+    _, found = completion(text)
+    assert found
+    assert "node-pool" in found.types
+
+
+@pytest.mark.parametrize("typed", ["$0", "node-p$0", "no$0de-p", "$0node-p"])
+def test_the_name_at_the_cursor_is_replaced(typed: str) -> None:
+    text, found = completion(f"locals {{\n  x = [var.pools[*].{typed}, 1]\n}}\n")
+    assert found
+    assert apply_edits(text, [TextEdit(found.span, "node-pool")]).endswith("  x = [var.pools[*].node-pool, 1]\n}\n")
