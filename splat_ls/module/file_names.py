@@ -12,11 +12,14 @@ from collections.abc import Collection, Iterable
 from enum import Enum
 from typing import Final
 
+LOCK_FILE: Final = ".terraform.lock.hcl"
+TEST_FOLDER: Final = "tests"
+
 _TF: Final = (".tf", ".tf.json")
 _TOFU: Final = (".tofu", ".tofu.json")
 _TESTS: Final = (".tftest.hcl", ".tofutest.hcl")
 _OVERRIDE: Final = re.compile(r"(?:(?:^|_)override\.(?:tf|tofu)|\.auto\.tfvars)(?:\.json)?$")
-_VALUES: Final = re.compile(r"^(?:terraform|.+\.auto)\.tfvars(?:\.json)?$")
+_VALUES: Final = re.compile(r"^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$")
 
 
 class Tool(Enum):
@@ -28,13 +31,22 @@ class Tool(Enum):
 
 
 def is_module_file(path: str) -> bool:
-    """Returns whether a file belongs to the module of its folder."""
+    """Returns whether a file is a configuration file, which makes its folder a module."""
     return path.endswith((*_TF, *_TOFU)) and not os.path.basename(path).startswith(".")
 
 
 def sets_variables(path: str) -> bool:
-    """Returns whether a file has values for variables that a plan in its folder uses without being told."""
+    """Returns whether a file is a tfvars file that a plan loads automatically."""
     return bool(_VALUES.search(os.path.basename(path)))
+
+
+def is_lock_file(path: str) -> bool:
+    return os.path.basename(path) == LOCK_FILE
+
+
+def is_declaring(path: str) -> bool:
+    """Returns whether a module reads a file: configuration, tfvars or the dependency lock file."""
+    return is_module_file(path) or sets_variables(path) or is_lock_file(path)
 
 
 def is_test(path: str) -> bool:
@@ -46,8 +58,14 @@ def is_linted(path: str) -> bool:
     return is_test(path) or (is_module_file(path) and not path.endswith(".json"))
 
 
+def module_folder(path: str) -> str:
+    """Returns the folder of the module that a file belongs to. Tests can be in a folder below it."""
+    folder = os.path.dirname(path)
+    return os.path.dirname(folder) if is_test(path) and os.path.basename(folder) == TEST_FOLDER else folder
+
+
 def is_override(path: str) -> bool:
-    """Returns whether a file changes what others declare: `override.tf`, `dev_override.tf`, `dev.auto.tfvars`."""
+    """Returns whether a file overrides other declarations: `override.tf`, `dev_override.tf`, `dev.auto.tfvars`."""
     return bool(_OVERRIDE.search(os.path.basename(path)))
 
 
@@ -61,7 +79,7 @@ def tool_of(path: str, paths: Collection[str]) -> Tool:
 
 def declaring_files(paths: Iterable[str], tool: Tool = Tool.EITHER) -> tuple[str, ...]:
     """Returns the files that a tool reads, in its order: override files last."""
-    found = {path for path in paths if is_module_file(path) or sets_variables(path)}
+    found = set(filter(is_declaring, paths))
     tofu = {path for path in found if path.endswith(_TOFU)}
     if tool is Tool.TERRAFORM:
         found -= tofu
