@@ -101,7 +101,9 @@ class Editor:
     async def run(self, command: str) -> None:
         """Runs a command, and waits until it's done."""
         number = len(self._answers)
-        self._send({"id": number, "method": "workspace/executeCommand", "params": {"command": command}})
+        self._send(
+            {"id": number, "method": "workspace/executeCommand", "params": {"command": command, "arguments": []}}
+        )
         await self.until(lambda: number in self._answers)
         assert "error" not in self._answers[number]
 
