@@ -74,7 +74,7 @@ def tool_of(path: str, paths: Collection[str]) -> Tool:
     if path.endswith((*_TOFU, ".tofutest.hcl")):
         return Tool.OPENTOFU
     stem, _, rest = path.rpartition(".tf")
-    return Tool.TERRAFORM if f"{stem}.tofu{rest}" in paths else Tool.EITHER
+    return Tool.TERRAFORM if f"{stem}.tofu{rest}" in paths and not is_test(path) else Tool.EITHER
 
 
 def declaring_files(paths: Iterable[str], tool: Tool = Tool.EITHER) -> tuple[str, ...]:

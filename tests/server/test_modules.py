@@ -11,6 +11,7 @@ from tests.server.editor import Editor
 from tests.workspace.support import write
 
 BLOCK = 'resource "terraform_data" "a" {\n}\n'
+COUNTED = BLOCK.replace("}", "  count = 2\n}")
 USE = 'output "NAME" {\n  value = terraform_data.a.id\n}\n'
 OLD = "locals {\n  x = var.m.*.a\n}\n"
 TEST = 'run "a" {\n  assert {\n    condition = terraform_data.a.id != ""\n    error_message = ""\n  }\n}\n'
@@ -33,7 +34,7 @@ def test_closed_files_of_an_open_module_are_checked(editor: Editor, tmp_path: Pa
     assert editor.published == ["main.tf", "a.tf", "tests/b.tftest.hcl"]
     assert editor.codes("a.tf") == editor.codes("tests/b.tftest.hcl") == WRONG
     assert editor.checked[(tmp_path / "a.tf").as_uri()] is None, "only the editor gives files a version"
-    main.edit((0, 0, "# A comment\n"))
+    main.edit((len(main.text), len(main.text), "# A comment\n"))
     assert editor.published == ["main.tf", "a.tf", "tests/b.tftest.hcl", "main.tf"]
 
 
@@ -69,9 +70,11 @@ def test_closed_files_follow_the_disk(editor: Editor, tmp_path: Path) -> None:
     assert (editor.codes("a.tf"), editor.codes("b.tf")) == ([], ["legacy-splat"])
 
 
-def test_editors_that_do_not_watch_the_disk(tmp_path: Path) -> None:
+@pytest.mark.parametrize("watches", [True, False])
+def test_changes_that_the_editor_does_not_report(tmp_path, watches):
+    """Helix accepts file watchers, but doesn't report a `git checkout`."""
     write(tmp_path, {"a.tf": ""})
-    editor = Editor(tmp_path, watches=False)
+    editor = Editor(tmp_path, watches=watches)
     file = editor.open("main.tf", "")
     write(tmp_path, {"a.tf": OLD, "b.tf": OLD})
     file.save()
@@ -79,6 +82,39 @@ def test_editors_that_do_not_watch_the_disk(tmp_path: Path) -> None:
     write(tmp_path, {"a.tf": ""})
     editor.open("c.tf", "")
     assert editor.codes("a.tf") == []
+    write(tmp_path, {"a.tf": OLD})
+    (tmp_path / "b.tf").unlink()
+    file.edit((0, 0, "\n"))
+    assert (editor.codes("a.tf"), editor.codes("b.tf")) == (["legacy-splat"], [])
+
+
+def test_a_link_follows_its_target(editor, tmp_path):
+    write(tmp_path, {"shared/a.tf": COUNTED})
+    (tmp_path / "a.tf").symlink_to(tmp_path / "shared/a.tf")
+    main = editor.open("main.tf", USE)
+    assert main.codes == WRONG
+    write(tmp_path, {"shared/a.tf": BLOCK})
+    editor.file_changed("shared/a.tf")
+    assert main.codes == []
+    editor.open("shared/a.tf", COUNTED)
+    assert main.codes == WRONG
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [("terraform.tfvars", "on = true"), (".auto.tfvars", "on = true"), ("a.auto.tfvars.json", '{"on": true}')],
+)
+def test_unsaved_tfvars_count(editor, tmp_path, name, text):
+    write(tmp_path, {name: text})
+    switch = 'variable "on" {\n  type = bool\n  default = false\n}\n'
+    main = editor.open("main.tf", switch + COUNTED.replace("2", "var.on ? 1 : 0") + USE.replace(".id", "[0].id"))
+    values = editor.open(name, text, "terraform-vars")
+    assert main.codes == []
+    values.edit((text.index("true"), text.index("true") + 4, "false"))
+    assert main.codes == ["fails-by-default"]
+    values.close()
+    assert main.codes == []
+    assert name not in editor.published
 
 
 def test_a_deleted_folder_takes_everything_with_it(editor: Editor, tmp_path: Path) -> None:
