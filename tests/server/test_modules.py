@@ -161,3 +161,19 @@ def test_closed_files_do_not_keep_the_editor_waiting(tmp_path: Path) -> None:
         assert editor.published.count("f0.tf") == 1
 
     asyncio.run(asyncio.wait_for(run(), 60))
+
+
+def test_callers_are_checked_while_a_child_module_is_open(editor, tmp_path):
+    output = 'output "o" {\n  value = [{ id = 1 }]\n}\n'
+    call = 'module "m" {\n  source = "../%s"\n}\noutput "o" {\n  value = module.m.o%s\n}\n'
+    write(tmp_path, {"child/a.tf": output, "middle/a.tf": call % ("child", ""), "other/a.tf": OLD})
+    write(tmp_path, {"root/a.tf": call % ("middle", "[*].id")})
+    child = editor.open("child/a.tf", output)
+    assert editor.published == ["child/a.tf"]
+    child.edit((output.index("["), output.index("]") + 1, "{ a = { id = 1 } }"))
+    assert editor.codes("root/a.tf") == ["map-splat"]
+    write(tmp_path, {"new/a.tf": call % ("child", "[*].id") + OLD})
+    editor.file_changed("new")
+    assert editor.codes("new/a.tf") == ["map-splat", "legacy-splat"]
+    child.close()
+    assert not any(editor.findings.values())
