@@ -59,8 +59,7 @@ async def test_a_finding_and_its_fix(client: LanguageClient, request: pytest.Fix
     )
     assert isinstance(action, types.CodeAction)
     assert action.edit
-    assert action.edit.changes
-    (edit,) = action.edit.changes[uri]
+    (edit,) = action.edit.changes[uri] if action.edit.changes else action.edit.document_changes[0].edits
 
     change = types.TextDocumentContentChangePartial(edit.range, edit.new_text)
     client.text_document_did_change(

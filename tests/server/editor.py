@@ -14,6 +14,7 @@ from splat_ls.server.connection import Connection
 
 Json: TypeAlias = Any
 
+LITERALS: Final = {"codeActionLiteralSupport": {"codeActionKind": {"valueSet": ["quickfix"]}}}
 CODECS: Final = {"utf-8": ("utf-8", 1), "utf-16": ("utf-16-le", 2), "utf-32": ("utf-32-le", 4)}
 """How a text is encoded, and how many bytes a code unit has."""
 
@@ -23,7 +24,7 @@ class Editor:
 
     `folders` are the workspace folders with their own settings; without any, it's `root`. `workspace_edit` is what the
     editor can do with edits of several files, and `edits` has those that it was asked to make. `watches`: whether it
-    can say which files change on the disk.
+    can say which files change on the disk. `text_document` overrides capabilities.
 
     `findings` are the last ones of each file, by URI, and `checked` the version that they're for. `published` has the
     names of files in the order in which their findings came.
@@ -40,6 +41,8 @@ class Editor:
         workspace_edit: Json = None,
         *,
         watches: bool = True,
+        applies_edits: bool = True,
+        text_document: Mapping[str, Json] = MappingProxyType({}),
     ) -> None:
         self.root = root
         self.encoding = encoding
@@ -55,13 +58,19 @@ class Editor:
         self._heard = asyncio.Event()
         self._connection = Connection(self._receive)
         workspace = {
+            "applyEdit": applies_edits,
             "configuration": True,
             "didChangeWatchedFiles": {"dynamicRegistration": watches},
             "workspaceEdit": workspace_edit,
         }
         capabilities = {
             "general": {"positionEncodings": [encoding]},
-            "textDocument": {"hover": {"contentFormat": [hover_format]}},
+            "textDocument": {
+                "hover": {"contentFormat": [hover_format]},
+                "codeAction": {**LITERALS, "isPreferredSupport": True},
+                "publishDiagnostics": {"relatedInformation": True},
+                **text_document,
+            },
             "workspace": workspace,
         }
         opened = [{"uri": (root / name).as_uri(), "name": name} for name in folders] or None
