@@ -72,13 +72,13 @@ def check_command(
 def _without_accepted(
     linter: Linter, baseline: str, reports: list[Report], files: Sequence[str], *, update: bool
 ) -> tuple[list[Report], str | None]:
-    """Returns the findings that a baseline doesn't have, and what to say if it was written."""
+    """Returns the findings that a baseline doesn't have, and the summary if it was written."""
     from splat_ls.cli.baseline import new_reports, write_baseline  # noqa: PLC0415 (It takes 10 ms.)
 
     try:
         if not update and os.path.exists(baseline):
             return new_reports(baseline, reports), None
-        write_baseline(baseline, reports, files, linter.selection)
+        write_baseline(baseline, reports, files, linter)
     except (OSError, ValueError) as error:
         cause = error.strerror if isinstance(error, OSError) else error
         raise click.BadParameter(f"{baseline}: {cause}.", param_hint="--baseline") from error

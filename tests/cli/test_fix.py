@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.cli.atomic import replace_text
+from splat_ls.cli.atomic import write_text
 from splat_ls.lint.rule import Rule
 from splat_ls.rules import RULES
 from tests.cli.conftest import CommandLine
@@ -75,7 +75,7 @@ def test_a_file_that_has_changed_is_left_alone(tmp_path: Path) -> None:
     path = tmp_path / "a.tf"
     path.write_text("edited")
     with pytest.raises(OSError, match="changed"):
-        replace_text(str(path), "read", "fixed")
+        write_text(str(path), "fixed", expected="read")
     assert (path.read_text(), os.listdir(tmp_path)) == ("edited", ["a.tf"])
 
 
