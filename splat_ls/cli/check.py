@@ -10,7 +10,7 @@ from typing import BinaryIO, Final, TypeAlias
 import click
 
 from splat_ls.cli.formats.text import concise, counted, full, statistics, summary
-from splat_ls.cli.links import in_modules, merged
+from splat_ls.cli.links import Links
 from splat_ls.cli.linter import Linter, Selection
 from splat_ls.cli.options import given_paths
 from splat_ls.cli.parallel import check_files
@@ -51,9 +51,9 @@ def check_command(
     files = find_files(
         linter, paths, force_exclude=force_exclude, with_ignored=with_ignored, stdin_name=stdin_filename or STDIN_NAME
     )
-    modules = in_modules(files)
+    links = Links(linter, files)
     # Only this process has read standard input.
-    reports = merged(check_files(linter, modules, 1 if STDIN in paths else jobs), modules)
+    reports = links.merge(check_files(linter, links.files, 1 if STDIN in paths else jobs))
     is_for_people = output_format in _FOR_PEOPLE
     last = None
     if baseline:

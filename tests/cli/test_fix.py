@@ -90,6 +90,22 @@ def test_git_apply_takes_the_diff(splat_ls: CommandLine) -> None:
     assert splat_ls("fix --diff --unsafe").status == 0
 
 
+def test_a_fix_in_a_child_module_brings_out_a_finding_in_its_caller(splat_ls):
+    child = 'locals {\n  m = { a = { id = "x" } }\n}\noutput "ids" {\n  value = local.m[*].id\n}\n'
+    caller = 'module "m" {\n  source = "./m"\n}\nresource "terraform_data" "a" {\n  for_each = module.m.ids\n}\n'
+    splat_ls.write({"main.tf": caller, "m/main.tf": child})
+    assert splat_ls("check main.tf").status == 0
+    assert splat_ls("fix --unsafe").out == "Fixed 2 findings in 2 files.\n"
+    assert splat_ls("check").status == 0
+
+
+def test_a_splat_that_does_not_parse_is_mentioned(splat_ls):
+    splat_ls.write({"a.tf": "locals {\n  a = x.y[*]id\n}\n"})
+    ran = splat_ls("fix")
+    assert ran.status == 0
+    assert ran.err.startswith("warning: a.tf:2: Can't parse this value")
+
+
 def test_standard_input_is_printed(splat_ls: CommandLine) -> None:
     ran = splat_ls("fix -", "locals {\n  a = x.*.a\n}")
     assert (ran.status, ran.out) == (0, "locals {\n  a = x[*].a\n}")

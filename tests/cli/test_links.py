@@ -10,6 +10,7 @@ from tests.cli.conftest import CommandLine
 
 COMMON = 'output "ids" {\n  value = terraform_data.a.*.id\n}\noutput "first" {\n  value = terraform_data.a.*.id[0]\n}\n'
 FIXED = COMMON.replace(".*.id[0]", "[0].id").replace(".*.id", "[*].id")
+PORTABLE = FIXED.replace("terraform_data.a[0].id", "(terraform_data.a[*].id)[0]")
 LIST = 'resource "terraform_data" "a" {\n  count = 2\n}\n'
 MAP = 'resource "terraform_data" "a" {\n  for_each = { b = 1 }\n}\n'
 
@@ -55,4 +56,25 @@ def test_a_patch_for_files_elsewhere(modules: CommandLine, monkeypatch: pytest.M
     ran = modules("fix --diff ../test")
     assert f"apply the patch in {modules.folder}." in ran.err
     subprocess.run(["git", "apply", "-"], input=ran.out, text=True, check=True, cwd=modules.folder)
-    assert modules.read("shared/common.tf") == FIXED
+    assert modules.read("shared/common.tf") == PORTABLE
+
+
+def test_a_fix_in_one_folder_is_right_in_any_module(modules, monkeypatch):
+    monkeypatch.chdir("prod")
+    assert "use `(terraform_data.a[*].id)[0]`" in modules("check --format concise").out
+    modules("fix")
+    assert modules.read("shared/common.tf") == PORTABLE
+
+
+def test_links_elsewhere_in_the_repository_count(modules, monkeypatch):
+    subprocess.run(["git", "init", "-q"], check=True)
+    modules.write({"shared/main.tf": LIST})
+    monkeypatch.chdir("shared")
+    modules("fix")
+    assert modules.read("shared/common.tf") == PORTABLE
+
+
+def test_a_fix_that_depends_on_the_module_is_only_suggested(modules):
+    modules.write({"test/main.tf": MAP})
+    assert "use `values(terraform_data.a)[*].id`" in modules("fix --unsafe test").out
+    assert modules.read("shared/common.tf") == COMMON
