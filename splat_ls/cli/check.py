@@ -32,6 +32,7 @@ def check_command(
     stdin_filename: str | None,
     force_exclude: bool,
     with_ignored: bool,
+    whole_modules: bool,
     select: tuple[str, ...],
     ignore: tuple[str, ...],
     jobs: int | None,
@@ -49,7 +50,12 @@ def check_command(
     linter = Linter(Selection(select, ignore, Severity(level)))
     paths = given_paths(paths, files_from, stdin_filename)
     files = find_files(
-        linter, paths, force_exclude=force_exclude, with_ignored=with_ignored, stdin_name=stdin_filename or STDIN_NAME
+        linter,
+        paths,
+        force_exclude=force_exclude,
+        with_ignored=with_ignored,
+        stdin_name=stdin_filename or STDIN_NAME,
+        whole_modules=whole_modules,
     )
     links = Links(linter, files)
     # Only this process has read standard input.

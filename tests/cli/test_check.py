@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from io import BytesIO
+from pathlib import Path
 
 import pytest
 
@@ -288,3 +290,53 @@ def test_names_and_comments_with_any_bytes(splat_ls: CommandLine, name: str) -> 
 def test_ignored_findings(splat_ls: CommandLine, comment: str) -> None:
     splat_ls.write({"a.tf": f"locals {{\n  a = [var.x.*.id] {comment}\n  b = [var.x.*.id]\n}}\n"})
     assert codes(splat_ls, "a.tf") == ["a.tf bracketed-splat", "a.tf legacy-splat"]
+
+
+@pytest.mark.parametrize("changed", ["main.tf", "terraform.tfvars", "a.auto.tfvars", "tests/a.tftest.hcl"])
+def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
+    hooks = (Path(__file__).parents[2] / ".pre-commit-hooks.yaml").read_text("utf-8")
+    command, pattern = re.search(r"(?s)splat-ls-check-modules.*?entry: splat-ls (.*?)\n.*?files: (\S+)", hooks).groups()
+    splat_ls.write({f"net/{changed}": "", "net/main.tf": NETWORK, "net/outputs.tf": IDS})
+    splat_ls.write({"a.tf": OLD, "net/child/a.tf": OLD, "net/old.tf": OLD, ".splat-ls.toml": 'exclude = ["old.tf"]'})
+    assert re.search(pattern, f"net/{changed}")
+    ran = splat_ls(f"{command} net/{changed} --statistics")
+    assert (ran.status, ran.out.split("\n")[:-2], ran.err) == (1, ["1  map-splat"], "")
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "reason"),
+    [
+        ("terraform.tfvars", "a = 1".encode("utf-16"), "This is UTF-16. Save it as UTF-8. Its values are ignored"),
+        (".auto.tfvars", b"a = my secret", "Can't parse this file. Its values may be ignored"),
+        ("terraform.tfvars.json", b"{", "Can't parse this file. Its values may be ignored"),
+        ("terraform.tfvars.json", b"{}", None),
+        ("terraform.tfvars", "\ufeffa = <<E\r\nx\r\nE\r\nb = [\r\n1,\r\n] # c".encode(), None),
+    ],
+)
+def test_tfvars_that_can_not_be_read_are_named(splat_ls, name, content, reason):
+    splat_ls.write({"a.tf": NEW, "b.tf": ""})
+    Path(name).write_bytes(content)
+    ran = splat_ls("check")
+    assert (ran.status, ran.err) == (0, f"warning: {name}: {reason}\n" if reason else "")
+
+
+@pytest.mark.parametrize("command", ["check", "check --no-gitignore", "check b.tf", "fix"])
+def test_a_dangling_link_is_a_warning(splat_ls, command):
+    subprocess.run(["git", "init", "-q"], check=True)
+    splat_ls.write({"a.tf": NEW})
+    Path("b.tf").symlink_to("gone.tf")
+    ran = splat_ls(command)
+    assert (ran.status, ran.err) == (0, "warning: b.tf: Links to gone.tf, which doesn't exist\n")
+
+
+def test_a_named_file_that_is_not_checked_is_mentioned(splat_ls):
+    splat_ls.write({"a.tf": NEW, "terragrunt.hcl": OLD})
+    ran = splat_ls("check a.tf terragrunt.hcl")
+    assert (ran.status, ran.err) == (0, "warning: Skipped terragrunt.hcl: only .tf, .tofu and test files are checked\n")
+
+
+@pytest.mark.parametrize(("command", "out"), [("check", ""), ("fix", OLD)])
+def test_standard_input_can_be_excluded(splat_ls, command, out):
+    splat_ls.write({".splat-ls.toml": 'exclude = ["a.tf"]'})
+    ran = splat_ls(f"{command} --force-exclude --stdin-filename a.tf -", OLD)
+    assert (ran.status, ran.out, ran.err) == (0, out, "warning: No files to check: .splat-ls.toml excludes a.tf\n")
