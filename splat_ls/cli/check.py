@@ -14,7 +14,7 @@ from splat_ls.cli.links import Links
 from splat_ls.cli.linter import Linter, Selection
 from splat_ls.cli.options import given_paths
 from splat_ls.cli.parallel import check_files
-from splat_ls.cli.report import Report
+from splat_ls.cli.report import Report, echo
 from splat_ls.cli.targets import STDIN, STDIN_NAME, find_files
 from splat_ls.lint.settings import Severity
 
@@ -65,10 +65,10 @@ def check_command(
     if baseline:
         reports, last = _without_accepted(linter, baseline, reports, files, update=update_baseline)
     if lines := list(_format(output_format, only_count=only_count)(reports)):
-        click.echo("\n".join(lines))
+        echo("\n".join(lines))
     linter.print_problems()
     if files and (last or reports or not linter.errors):
-        click.echo(last or summary(reports, len(files), has_baseline=baseline is not None), err=not is_for_people)
+        echo(last or summary(reports, len(files), has_baseline=baseline is not None), err=not is_for_people)
     if linter.errors:
         return 2
     fails = any(report.finding.severity.reaches(Severity(fail_level)) for report in reports)

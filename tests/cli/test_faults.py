@@ -54,3 +54,19 @@ def test_an_interrupt_right_after_a_write_stops_fix(splat_ls, monkeypatch):
     ran = splat_ls("fix")
     assert (ran.status, ran.err) == (1, "Interrupted after fixing 1 finding in 1 file.\n\nAborted!\n")
     assert (splat_ls.read("b.tf"), sorted(os.listdir())) == (OLD, ["a.tf", "b.tf"])
+
+
+@linux_only
+@pytest.mark.parametrize("arguments", ["check --format sarif", "fix --diff", "--help"])
+def test_a_full_device(splat_ls, arguments):
+    splat_ls.write({"a.tf": OLD})
+    with open("/dev/full", "wb") as full:
+        ran = run(arguments, stdout=full)
+    assert (ran.returncode, ran.stderr) == (2, "error: [Errno 28] No space left on device\n")
+
+
+def test_output_is_utf8_in_any_code_page(splat_ls):
+    splat_ls.write({"a.tf": OLD.replace("x", 'x.y["日本"]')})
+    ran = run("check", env={**os.environ, "PYTHONIOENCODING": "cp1252"})
+    assert (ran.returncode, ran.stderr) == (1, "")
+    assert 'x.y["日本"][*].id' in ran.stdout

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+import sys
 from typing import Any
 
 import pytest
@@ -14,6 +16,7 @@ FILES = {
     "net/a b.tf": 'resource "aws_subnet" "private" {\n  for_each = var.subnets\n}\n\nlocals {\n'
     "  ids = aws_subnet.private[*].id\n  old = [\n    x.*.a,\n    x.*.a,\n  ]\n}\n"
 }
+posix_names = pytest.mark.skipif(sys.platform == "win32", reason="Windows doesn't allow these file names.")
 MESSAGE = "`aws_subnet.private` uses `for_each`, so it's a map, not a list: use `values(aws_subnet.private)[*].id`"
 
 
@@ -80,14 +83,24 @@ def test_no_findings_are_an_empty_list(splat_ls: CommandLine, name: str) -> None
     assert splat_ls(f"check --format {name}").out == "[]\n"
 
 
+@posix_names
 @pytest.mark.parametrize("name", ["full", "concise", "github", "sarif", "gitlab", "json"])
 def test_text_from_code_and_paths_stays_text(splat_ls: CommandLine, name: str) -> None:
     """A name with an escape sequence could change what a terminal shows, one with a line end could add a command."""
     key = "\x1b[31m\u202e"
-    splat_ls.write({"\x1b[2J\n::set-env::.tf": f'locals {{\n  a = x["{key}"].*.a\n  b = "{key}${{x[*].a}}"\n}}\n'})
+    splat_ls.write({"\x1b[2J\a\n::set-env::.tf": f'locals {{\n  a = x["{key}"].*.a\n  b = "{key}${{x[*].a}}"\n}}\n'})
     out = splat_ls(f"check --format {name}").out
     assert {character for character in out if not character.isprintable()} == {"\n"}
     assert "\n::set-env" not in out
+
+
+@posix_names
+@pytest.mark.parametrize("command", ["check", "check --format concise", "check --format json", "fix"])
+def test_code_and_names_are_no_commands_in_a_github_log(splat_ls, command):
+    splat_ls.write({" ::notice::##[group].tf": FILES["net/a b.tf"].replace(".id", ".id ##[group]\n  b = x[*]y")})
+    ran = splat_ls(command)
+    assert "map-splat" in ran.out
+    assert not re.search(r"(?m)^\s*::|##\[", ran.out + ran.err)
 
 
 def test_a_byte_order_mark_has_no_column(splat_ls: CommandLine) -> None:

@@ -12,6 +12,7 @@ from click import format_filename
 
 from splat_ls.cli.report import Report, relative_path, repository
 from splat_ls.lint.settings import Severity
+from splat_ls.text.markup import visible
 
 _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 
@@ -22,7 +23,8 @@ def github(reports: Sequence[Report]) -> Iterator[str]:
     for report in reports:
         finding, region = report.finding, report.region
         start, end = region.start, region.end
-        path = _escaped(format_filename(relative_path(report.path, folder))).replace(":", "%3A").replace(",", "%2C")
+        path = visible(_escaped(format_filename(relative_path(report.path, folder))))
+        path = path.replace(":", "%3A").replace(",", "%2C")
         # Columns are only allowed within one line.
         columns = f",col={start.column},endColumn={end.column}" if start.line == end.line else ""
         command = _COMMANDS.get(finding.severity, "notice")

@@ -9,7 +9,7 @@ from unicodedata import combining, east_asian_width
 
 from click import style
 
-from splat_ls.cli.report import BYTE_ORDER_MARK, Report
+from splat_ls.cli.report import BYTE_ORDER_MARK, Report, escape_log_commands
 from splat_ls.text.markup import visible
 
 _COLOURS: Final = {"error": "red", "warning": "yellow", "information": "blue", "hint": "cyan"}
@@ -96,7 +96,8 @@ def _excerpt(report: Report) -> tuple[str, str]:
 
 
 def _width(text: str) -> int:
-    """Returns how many columns a terminal needs."""
+    """Returns how many columns a text takes once it's printed."""
+    text = escape_log_commands(text)
     if text.isascii():
         return len(text)
     return sum(0 if combining(character) else 1 + (east_asian_width(character) in "WF") for character in text)
