@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from difflib import unified_diff
 from typing import Final
 
+import click
+
 from splat_ls.cli.report import relative_path
 
 _ESCAPES: Final = {**{ord(mark): f"\\{mark}" for mark in '"\\'}, 9: "\\t", 10: "\\n", 13: "\\r"}
@@ -17,8 +19,13 @@ def patches(texts: Mapping[str, tuple[str, str]]) -> tuple[str, str]:
 
     That's the current one unless a file is outside it, which git doesn't accept.
     """
-    here = os.getcwd()
-    folder = os.path.commonpath([here, *map(os.path.dirname, texts)])
+    folders = [*map(os.path.dirname, texts)]
+    drives = {os.path.splitdrive(folder)[0].lower() for folder in folders}
+    if len(drives) > 1:
+        raise click.UsageError("One patch can't change files on several drives.")
+    if drives <= {os.path.splitdrive(os.getcwd())[0].lower()}:
+        folders.append(os.getcwd())
+    folder = os.path.commonpath(folders)
     return folder, "".join(patch(relative_path(path, folder), old, new) for path, (old, new) in texts.items())
 
 

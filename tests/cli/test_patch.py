@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import ntpath
 import os
 import subprocess
 from pathlib import Path
+from types import SimpleNamespace
 
+import click
 import pytest
 
-from splat_ls.cli.patch import patch
+from splat_ls.cli.patch import patch, patches
 
 LONG = "".join(f"line {number}\n" for number in range(40))
 ODD_NAMES = ("a b.tf", "tab\t.tf", "new\nline.tf", 'quote".tf', "back\\slash.tf", "ümläut.tf", os.fsdecode(b"\xff.tf"))
@@ -50,3 +53,11 @@ def check_patch(folder: Path, files: dict[str, tuple[str, str]]) -> None:
     assert (ran.returncode, ran.stderr) == (0, b""), text
     for name, (_, new) in files.items():
         assert (folder / name).read_bytes() == new.encode()
+
+
+def test_files_on_another_drive(monkeypatch):
+    windows = SimpleNamespace(path=ntpath, getcwd=lambda: r"C:\here", fsencode=os.fsencode)
+    monkeypatch.setattr("splat_ls.cli.patch.os", windows)
+    assert patches({r"D:\m\a.tf": ("a", "b")})[0] == r"D:\m"
+    with pytest.raises(click.UsageError, match="several drives"):
+        patches({r"D:\a.tf": ("a", "b"), r"E:\a.tf": ("a", "b")})
