@@ -10,8 +10,10 @@ import sys
 from io import BytesIO
 from pathlib import Path
 
+import click
 import pytest
 
+from splat_ls.cli.app import cli
 from splat_ls.cli.targets import read_paths
 from tests.cli.conftest import CommandLine
 
@@ -340,3 +342,20 @@ def test_standard_input_can_be_excluded(splat_ls, command, out):
     splat_ls.write({".splat-ls.toml": 'exclude = ["a.tf"]'})
     ran = splat_ls(f"{command} --force-exclude --stdin-filename a.tf -", OLD)
     assert (ran.status, ran.out, ran.err) == (0, out, "warning: No files to check: .splat-ls.toml excludes a.tf\n")
+
+
+def test_check_fix_points_to_fix(splat_ls):
+    ran = splat_ls("check --fix")
+    assert ran.status == 2
+    assert "Run `splat-ls fix` instead" in ran.err
+
+
+def test_the_help_explains_every_option_that_has_an_effect():
+    options = [
+        (name, each)
+        for name, command in cli.commands.items()
+        for each in command.params
+        if isinstance(each, click.Option)
+    ]
+    unexplained = {f"{name} {option.opts[0]}" for name, option in options if option.hidden or not option.help}
+    assert unexplained == {"check --fix", "fix --jobs", "serve --clientProcessId"}
