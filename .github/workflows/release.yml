@@ -42,5 +42,6 @@ jobs:
       - uses: actions/checkout@v4
       - uses: docker/login-action@v3
         with: { registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}" }
+      - run: echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}" >> "$GITHUB_ENV" # Image names are lowercase.
       - uses: docker/build-push-action@v6
-        with: { push: true, tags: "ghcr.io/splat-ls/splat-ls:latest,ghcr.io/splat-ls/splat-ls:${{ github.ref_name }}" }
+        with: { push: true, tags: "${{ env.IMAGE }}:latest,${{ env.IMAGE }}:${{ github.ref_name }}" }

@@ -13,7 +13,7 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from splat_ls import __version__
-from splat_ls.cli.report import RULES_URL, Region, Report, fingerprints, relative_path, repository
+from splat_ls.cli.report import HELP_URL, Region, Report, fingerprints, relative_path, repository
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
@@ -26,7 +26,7 @@ def sarif(reports: Sequence[Report]) -> Iterator[str]:
     driver = {
         "name": "splat-ls",
         "version": __version__,
-        "informationUri": RULES_URL.partition("#")[0],
+        "informationUri": HELP_URL,
         "rules": [_rule(rule) for rule in RULES],
     }
     prints = fingerprints(reports, folder := repository())
@@ -48,7 +48,7 @@ def _rule(rule: Rule) -> dict[str, Any]:
         "shortDescription": {"text": rule.summary},
         "fullDescription": {"text": " ".join(page.partition("\n\n")[0].split())},
         "help": {"text": page, "markdown": page},
-        "helpUri": RULES_URL,
+        "helpUri": HELP_URL,
         "defaultConfiguration": {"level": _LEVELS.get(rule.severity, "note")},
     }
 
