@@ -3,6 +3,7 @@ name: CI
 on:
   push: { branches: [main] }
   pull_request:
+  schedule: [{ cron: "17 3 * * 1" }]
   workflow_call:
 
 permissions: { contents: read }
@@ -15,10 +16,40 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-python@v5
         with: { python-version: "3.13" }
-      - uses: hashicorp/setup-terraform@v3
-        with: { terraform_wrapper: false }
+      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs the engines with it.
+        with: { init-shell: none }
+      - name: Choose a random seed
+        if: github.event_name == 'schedule'
+        run: echo "SPLAT_LS_SEED=$SRANDOM" | tee -a "$GITHUB_ENV"
       - run: .ci/run
         env: { SPLAT_LS_EDITORS: "0" }
+
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        python: ["3.10", "3.14"]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - run: git config --global core.autocrlf false # The tests compare files byte by byte.
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with: { python-version: "${{ matrix.python }}" }
+      - run: python -m pip install -e ".[dev]"
+      - run: python -m pytest -q -n auto
+
+  lowest-dependencies:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with: { python-version: "3.10" }
+      - run: pipx run uv pip compile --python-version 3.10 --resolution lowest-direct --no-deps pyproject.toml -o lowest.txt
+      - run: python -m pip install -r lowest.txt -e ".[dev]"
+      - run: python -m pytest -q -n auto
 
   editors:
     runs-on: ubuntu-latest

@@ -126,7 +126,7 @@ def test_exit_status(
 def codes(splat_ls: CommandLine, arguments: str, stdin: str = "") -> list[str]:
     """Returns the file name and code of each finding."""
     found = json.loads(splat_ls(f"check --format json {arguments}", stdin).out)
-    return [f"{each['filename'].removeprefix(f'{splat_ls.folder}/')} {each['code']}" for each in found]
+    return [f"{Path(each['filename']).relative_to(splat_ls.folder).as_posix()} {each['code']}" for each in found]
 
 
 @pytest.mark.parametrize(

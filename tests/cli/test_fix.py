@@ -67,7 +67,7 @@ def test_everything_else_in_a_file_stays(splat_ls: CommandLine) -> None:
     (splat_ls.folder / "link.tf").symlink_to("real.tf")
     assert splat_ls("fix link.tf").status == 0
     assert splat_ls.read("real.tf") == text.replace(".*", "[*]")
-    assert stat.S_IMODE((splat_ls.folder / "real.tf").stat().st_mode) == 0o640
+    assert stat.S_IMODE((splat_ls.folder / "real.tf").stat().st_mode) == (0o640 if os.name == "posix" else 0o666)
     assert sorted(os.listdir(splat_ls.folder)) == ["link.tf", "real.tf"]
 
 
@@ -85,7 +85,7 @@ def test_git_apply_takes_the_diff(splat_ls: CommandLine) -> None:
     assert ran.status == 1
     assert ran.err.endswith("\nWould fix 4 findings in 2 files.\n2 findings left.\n")
     assert splat_ls.read("main.tf") == MODULE
-    subprocess.run(["git", "apply", "-"], input=ran.out, text=True, check=True)
+    subprocess.run(["git", "apply", "-"], input=ran.out.encode(), check=True)
     assert "values(var.subnets)[*].id" in splat_ls.read("b/main.tf")
     assert splat_ls("fix --diff --unsafe").status == 0
 

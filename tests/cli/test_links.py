@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -20,7 +21,7 @@ def modules(splat_ls: CommandLine) -> CommandLine:
     """Makes two modules that link a file."""
     splat_ls.write({"shared/common.tf": COMMON, "prod/main.tf": LIST, "test/main.tf": LIST})
     for name in ("prod", "test"):
-        (splat_ls.folder / name / "common.tf").symlink_to("../shared/common.tf")
+        (splat_ls.folder / name / "common.tf").symlink_to(Path("../shared/common.tf"))
     return splat_ls
 
 
@@ -38,7 +39,7 @@ def test_a_file_is_fixed_once(modules: CommandLine) -> None:
 
 
 def test_git_apply_takes_the_diff(modules: CommandLine) -> None:
-    subprocess.run(["git", "apply", "-"], input=modules("fix --diff").out, text=True, check=True)
+    subprocess.run(["git", "apply", "-"], input=modules("fix --diff").out.encode(), check=True)
     assert modules.read("shared/common.tf") == FIXED
 
 
@@ -55,7 +56,7 @@ def test_a_patch_for_files_elsewhere(modules: CommandLine, monkeypatch: pytest.M
     monkeypatch.chdir(modules.folder / "prod")
     ran = modules("fix --diff ../test")
     assert f"apply the patch in {modules.folder}." in ran.err
-    subprocess.run(["git", "apply", "-"], input=ran.out, text=True, check=True, cwd=modules.folder)
+    subprocess.run(["git", "apply", "-"], input=ran.out.encode(), check=True, cwd=modules.folder)
     assert modules.read("shared/common.tf") == PORTABLE
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ntpath
 import os
 import subprocess
+import sys
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -14,7 +15,9 @@ import pytest
 from splat_ls.cli.patch import patch, patches
 
 LONG = "".join(f"line {number}\n" for number in range(40))
-ODD_NAMES = ("a b.tf", "tab\t.tf", "new\nline.tf", 'quote".tf', "back\\slash.tf", "ümläut.tf", os.fsdecode(b"\xff.tf"))
+ODD_NAMES = ["a b.tf", "ümläut.tf"]
+if sys.platform == "linux":
+    ODD_NAMES += ["tab\t.tf", "new\nline.tf", 'quote".tf', "back\\slash.tf", os.fsdecode(b"\xff.tf")]
 
 
 @pytest.mark.parametrize(

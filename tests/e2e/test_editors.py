@@ -70,7 +70,7 @@ async def test_a_finding_and_its_fix(client: LanguageClient, request: pytest.Fix
     assert not client.messages
 
 
-@pytest.mark.parametrize("is_killed", [True, False])
+@pytest.mark.parametrize("is_killed", [True, False] if sys.platform != "win32" else [False])
 def test_the_server_ends_after_the_editor(*, is_killed: bool) -> None:
     """Either the editor's process ends, or it closes the server's input."""
     code = "from splat_ls.server import stdio; stdio.POLL_SECONDS = 0.05; stdio.serve()"

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -11,3 +12,9 @@ def no_errors(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
     """Fails a test in which the server has logged an error, because it goes on after one."""
     yield
     assert not [record.getMessage() for record in caplog.get_records("call") if record.levelno >= logging.ERROR]
+
+
+@pytest.fixture
+def tmp_path(tmp_path):
+    """Spells Windows' drive letter in lowercase, as the server and VS Code do in URIs."""
+    return Path(tmp_path.anchor.lower(), *tmp_path.parts[1:])

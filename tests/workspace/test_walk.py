@@ -13,8 +13,8 @@ from tests.workspace.support import write
 
 
 def walked(folder: Path, *, with_ignored: bool = False) -> list[str]:
-    found = walk(str(folder), lambda path: path.endswith("/excluded/"), with_ignored=with_ignored)
-    return [os.path.relpath(str(each), folder) for each in found]
+    found = walk(str(folder), lambda path: path.endswith(f"excluded{os.sep}"), with_ignored=with_ignored)
+    return [os.path.relpath(str(each), folder).replace(os.sep, "/") for each in found]
 
 
 def test_folders_that_nobody_wrote_are_skipped(tmp_path: Path) -> None:
@@ -100,6 +100,6 @@ def test_without_git_nothing_is_ignored(repository: Path, monkeypatch: pytest.Mo
 
 
 def test_folders_that_cannot_be_listed_are_named(tmp_path: Path) -> None:
-    assert [str(each) for each in walk(str(tmp_path / "gone"), lambda _: False)] == [
-        f"{tmp_path}/gone: No such file or directory"
-    ]
+    (found,) = walk(str(tmp_path / "gone"), lambda _: False)
+    assert found.path == str(tmp_path / "gone")
+    assert found.reason.startswith(("No such file", "The system cannot find"))
