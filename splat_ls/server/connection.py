@@ -9,7 +9,7 @@ from splat_ls.server.server import SplatServer
 
 
 class Connection:
-    """Takes an editor's messages one by one, and passes what the server says to `send`. Messages are JSON.
+    """Takes an editor's messages one by one, and passes the server's to `send`. Messages are JSON.
 
     Findings wait for a pause in typing only if an event loop is running, as it always is in Pyodide.
     """
@@ -23,7 +23,7 @@ class Connection:
 
 
 class _Writer:
-    """What pygls writes to."""
+    """Adapts a callback to pygls's writer interface."""
 
     def __init__(self, send: Callable[[str], object]) -> None:
         self._send = send

@@ -18,7 +18,7 @@ _MAX_WIDTH: Final = 120
 
 
 def full(reports: Sequence[Report]) -> Iterator[str]:
-    """Yields each finding with its source line, its fix, and the declaration that decided."""
+    """Yields each finding with its source line, its fix, and the related declaration."""
     for report in reports:
         finding, number = report.finding, report.region.start.line
         gutter = " " * len(str(number))
