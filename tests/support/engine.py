@@ -15,11 +15,14 @@ from tempfile import TemporaryDirectory
 
 from tests.support.answer import Answer, read_type
 
+SEED = int(os.environ.get("SPLAT_LS_SEED", "1"))
+"""The seed of the random engine tests. They have to pass with any."""
+
 
 @cache
 def binary() -> str | None:
-    """Returns the engine's command, None if neither is installed."""
-    return shutil.which("tofu") or shutil.which("terraform")
+    """Returns the engine's command: SPLAT_LS_ENGINE, or else the one that's installed, if any."""
+    return os.environ.get("SPLAT_LS_ENGINE") or shutil.which("tofu") or shutil.which("terraform")
 
 
 def ask(expressions: Sequence[str], locals_text: str = "") -> list[Answer]:

@@ -12,7 +12,7 @@ import pytest
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.scope import Scope
 from tests.support.answer import Answer, confirms, evaluated, false_claim, scope_of
-from tests.support.engine import ask, binary
+from tests.support.engine import ask
 from tests.support.partly_known import partly_known
 from tests.support.random_expressions import LOCALS, random_expressions
 
@@ -47,7 +47,6 @@ def test_partly_known_values() -> None:
 
 
 @pytest.mark.engine
-@pytest.mark.skipif(binary() is None, reason="neither tofu nor terraform is installed")
 def test_random_expressions() -> None:
     scope = scope_of(LOCALS)
     texts = [text for text in random_expressions(seed=1, count=120) if parse_expression(text)]

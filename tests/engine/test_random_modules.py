@@ -3,26 +3,18 @@
 from __future__ import annotations
 
 import json
-import os
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.plans.random_modules import random_modules
-from tests.plans.terraform import failing_plans, write
-from tests.support.engine import binary
-
-SEED = int(os.environ.get("SPLAT_LS_SEED", "1"))
-"""Another one finds other mistakes."""
-
-BROKEN_BY_FIXES = ['resource "terraform_data" "y" { for_each = toset(try(terraform_data.zone[*].id, ["a"])) }']
-"""`fix --unsafe` breaks these today: it writes keys by position, though the length of a `try` isn't known."""
+from tests.engine.random_modules import random_modules
+from tests.engine.terraform import failing_plans, write
+from tests.support.engine import SEED
 
 
 @pytest.mark.engine
-@pytest.mark.skipif(binary() is None, reason="neither tofu nor terraform is installed")
 def test_random_modules(tmp_path: Path) -> None:
     modules = {f"module-{i}": texts for i, texts in enumerate(random_modules(SEED, count=150))}
     for name, texts in modules.items():
@@ -39,9 +31,7 @@ def test_random_modules(tmp_path: Path) -> None:
     fixed = {name: (tmp_path / name / "main.tf").read_text("utf-8") for name in working}
     changed = [name for name, text in fixed.items() if text != modules[name]["main.tf"]]
     broken = failing_plans(tmp_path, changed)
-    assert [_code(modules[name]["main.tf"]) for name in broken] == BROKEN_BY_FIXES, [
-        _code(fixed[name]) for name in broken
-    ]
+    assert [(_code(modules[name]["main.tf"]), _code(fixed[name])) for name in broken] == []
 
 
 def _code(text: str) -> str:

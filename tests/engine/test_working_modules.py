@@ -12,9 +12,8 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.plans.small_modules import read_modules
-from tests.plans.terraform import failing_plans, failing_tests, write
-from tests.support.engine import binary
+from tests.engine.small_modules import read_modules
+from tests.engine.terraform import failing_plans, failing_tests, write
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "working"))}
 """The modules by the names of the folders that they're written to."""
@@ -51,7 +50,6 @@ def test_no_false_findings(name: str, serious: dict[str, dict[str, str]]) -> Non
 
 
 @pytest.mark.engine
-@pytest.mark.skipif(binary() is None, reason="neither tofu nor terraform is installed")
 @pytest.mark.parametrize("command", [None, ("fix",), ("fix", "--unsafe")], ids=["as written", "fix", "fix --unsafe"])
 def test_plans(written: Path, tmp_path: Path, command: tuple[str, ...] | None) -> None:
     folder = tmp_path / "modules"

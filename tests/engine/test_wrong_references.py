@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.plans.wrong_references import RECORD, record
-from tests.support.engine import binary
+from tests.engine.wrong_references import RECORD, record
 
 
 def test_fixes() -> None:
@@ -17,6 +16,5 @@ def test_no_fix_fails() -> None:
 
 
 @pytest.mark.engine
-@pytest.mark.skipif(binary() is None, reason="neither tofu nor terraform is installed")
 def test_plans() -> None:
     assert record(asks_engine=True) == RECORD.read_text("utf-8")

@@ -15,9 +15,8 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.plans.small_modules import read_modules
-from tests.plans.terraform import failing_plans, write
-from tests.support.engine import binary
+from tests.engine.small_modules import read_modules
+from tests.engine.terraform import failing_plans, write
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "failing"))}
 """The modules by the names of the folders that they're written to."""
@@ -59,7 +58,6 @@ def test_findings(name: str, answers: tuple[Path, dict[str, str]]) -> None:
 
 
 @pytest.mark.engine
-@pytest.mark.skipif(binary() is None, reason="neither tofu nor terraform is installed")
 def test_plans(tmp_path: Path, answers: tuple[Path, dict[str, str]]) -> None:
     for name, module in MODULES.items():
         write(tmp_path / name, module.texts)
