@@ -10,6 +10,8 @@ A file holds several modules. A line `### …` starts each of them and names it,
     #- network/main.tf
     …
 
+If only one engine accepts a module, its name ends in `(terraform only)` or `(tofu only)`.
+
 A warning that's right although the module plans is announced at the end of its line, with the reason:
 
     output "all" {
@@ -45,6 +47,10 @@ class SmallModule:
         for path, text in self.texts.items():
             for number, line in enumerate(text.split("\n"), 1):
                 yield from (f"{self.place(path, number)} {each[1]}" for each in _ANNOUNCED.finditer(line))
+
+    def runs_on(self, engine: str) -> bool:
+        """Returns whether the module is meant for the engine with this command."""
+        return not self.title.endswith(" only)") or self.title.endswith(f"({Path(engine).stem} only)")
 
     @property
     def has_tests(self) -> bool:

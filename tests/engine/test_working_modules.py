@@ -14,6 +14,7 @@ from click.testing import CliRunner
 from splat_ls.cli.app import cli
 from tests.engine.small_modules import read_modules
 from tests.engine.terraform import failing_plans, failing_tests, write
+from tests.support.engine import binary
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "working"))}
 """The modules by the names of the folders that they're written to."""
@@ -63,7 +64,7 @@ def test_plans(written: Path, tmp_path: Path, command: tuple[str, ...] | None) -
             if any((folder / name / path).read_text("utf-8") != text for path, text in module.texts.items())
         ]
         assert names
-    problems = "\n".join(_problems(folder, names))
+    problems = "\n".join(_problems(folder, [name for name in names if MODULES[name].runs_on(binary())]))
     assert not problems, problems
 
 

@@ -107,7 +107,7 @@ output "ids" {
   value = terraform_data.guard[*].id
 }
 
-### A module for each key
+### A module for each key (terraform only)
 variable "teams" {
   type    = map(object({ members = list(string) }))
   default = { web = { members = ["ann"] }, db = { members = ["bob", "cleo"] } }
@@ -458,7 +458,7 @@ output "web" {
   value = terraform_data.web
 }
 
-### An output with the name of an instance
+### An output with the name of an instance (terraform only)
 module "stage" {
   source   = "./stage"
   for_each = { id = "a", dev = "b" }

@@ -584,7 +584,7 @@ output "net" {
   value = terraform_data.net
 }
 
-### Sets of objects that are empty unless somebody fills them
+### Sets of objects that are empty unless somebody fills them (terraform only)
 variable "grants" {
   type    = set(object({ who = string }))
   default = []

@@ -1,4 +1,4 @@
-### Runs that read outputs, resources and other runs
+### Runs that read outputs, resources and other runs (terraform only)
 variable "names" {
   type    = list(string)
   default = ["a", "b"]
@@ -69,7 +69,7 @@ run "none" {
   }
 }
 
-### Runs with another module
+### Runs with another module (terraform only)
 resource "terraform_data" "web" {
   count = 2
 }
@@ -133,7 +133,7 @@ run "part" {
   }
 }
 
-### Variables and expected failures
+### Variables and expected failures (terraform only)
 variable "ports" {
   type    = list(number)
   default = [80]
@@ -198,7 +198,7 @@ run "too_many" {
   expect_failures = [terraform_data.port]
 }
 
-### Values that a module's tests override
+### Values that a module's tests override (terraform only)
 module "network" {
   source = "./network"
   count  = 2
