@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
+from collections.abc import Iterator
+from itertools import pairwise
 from typing import Final
 
+from splat_ls.syntax.lexer import Token, lex
 from splat_ls.syntax.nodes import (
     Binary,
     Conditional,
@@ -19,11 +23,7 @@ from splat_ls.syntax.nodes import (
     legacy_end,
 )
 
-_PARTS: Final = re.compile(r'"(?:[^"\\]|\\.)*"|(?:[ \t]*(?:(?:\#|//)[^\n]*)?\r?\n\s*)+|[^"\n]', re.DOTALL)
-"""Strings as a whole, line ends with the blanks and comments around them, and single characters."""
-
-_NEEDLESS: Final = re.compile(r",? (?=[)\]]|\.[\w*\[])|,(?= \})")
-"""What the end of a line leaves in front of a bracket or dot."""
+_TRIVIA: Final = re.compile(r"(?P<COMMENT>/\*.*?\*/|(?:\#|//)[^\r\n]*)|(?P<LINE_BREAK>\r?\n)", re.DOTALL)
 
 
 def bracketed_step(traversal: Traversal, text: str, index: int) -> str:
@@ -78,30 +78,45 @@ def before_splat(source: Expression, text: str) -> str:
 
 def one_line(text: str) -> str:
     """Returns code on one line, as people see it in a title or a hover: without comments, objects with commas."""
-    text = text.strip()
-    written = _joined(text) if "\n" in text or '"' in text else text
-    return _NEEDLESS.sub("", written)
-
-
-def _joined(text: str) -> str:
-    open_brackets = ""
+    if "\n" not in text:
+        return text.strip()
+    text = f"({text}\n)"  # In parentheses, the only NEWLINE tokens are those between the items of objects.
     written = ""
-    for part in _PARTS.findall(text):
-        if part in ("(", "[", "{"):
-            open_brackets += part
-        elif open_brackets.endswith("{") and re.search(r"\{\s*for\Z", written):
-            open_brackets = f"{open_brackets[:-1]}("  # In a `for`, the ends of lines mean nothing.
-        elif part in (")", "]", "}"):
-            open_brackets = open_brackets[:-1]
-        if "\n" not in part:
-            written += part
-        elif open_brackets.endswith("{") and not written.endswith(("{", ",")):
-            written += ", "
-        elif written[-1:] not in ("", "(", "["):
-            written += " "
-    return written
+    for previous, token in pairwise(lex(text, lenient=True)):
+        gap = text[previous.end : token.start]
+        if token.type == "NEWLINE":
+            written += "" if previous.type in ("LBRACE", "COMMA", "NEWLINE") else ","
+            continue
+        if "\n" in gap or previous.type == "NEWLINE":
+            written = written.removesuffix(",") if token.text in (")", "]", "}") else written
+            is_tight = previous.text in ("(", "[") or token.text.startswith((")", "]", ".", "[*"))
+            gap = "" if is_tight else " "
+        written += gap + re.sub(r"\r?\n\s*", " ", token.text)
+    return written[:-1].strip()
 
 
 def keeps_comments(old: str, new: str) -> bool:
     """Returns whether the comments of `old` are also in `new`."""
-    return all(new.count(mark) >= old.count(mark) for mark in ("#", "//", "/*"))
+    return ("#" not in old and "/" not in old) or _comments(old) <= _comments(new)
+
+
+def _comments(text: str) -> Counter[str]:
+    text = f"({text}\n)"
+    tokens = list(tokens_with_trivia(text))
+    for splat in [token for token in tokens if token.type.endswith("SPLAT")]:  # `[ /* all */ * ]` is one token.
+        tokens += _trivia(text, splat.start, splat.end)
+    return Counter(token.text for token in tokens if token.type == "COMMENT")
+
+
+def tokens_with_trivia(text: str) -> Iterator[Token]:
+    """Yields the lexer's tokens, and a COMMENT or LINE_BREAK for each one that it skips between them."""
+    at = 0
+    for token in lex(text, lenient=True):
+        yield from _trivia(text, at, token.start)
+        yield token
+        at = token.end
+    yield from _trivia(text, at, len(text))
+
+
+def _trivia(text: str, start: int, end: int) -> list[Token]:
+    return [Token(str(found.lastgroup), *found.span(), found[0]) for found in _TRIVIA.finditer(text, start, end)]
