@@ -1,0 +1,94 @@
+"""Indents and aligns lines as `tofu fmt` does. Most spacing within a line stays as it's written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby, pairwise
+from typing import Final, TypeAlias
+
+from splat_ls.splat.text import tokens_with_trivia
+from splat_ls.syntax.lexer import Token
+from splat_ls.text.span import Span, TextEdit, apply_edits, difference
+
+_Line: TypeAlias = Sequence[Token]
+
+_OPENING: Final = frozenset({"LPAR", "LBRACK", "LBRACE", "INTERPOLATION", "CONTROL"})
+_CLOSING: Final = frozenset({"RPAR", "RBRACK", "RBRACE", "CLOSE_SEQUENCE"})
+
+
+def keep_formatted(text: str, edits: tuple[TextEdit, ...]) -> tuple[TextEdit, ...]:
+    """Extends the edits of a file or section so that it stays formatted, if it was.
+
+    An edit can change the alignment of the `=` and the comments on neighboring lines.
+    """
+    edited = apply_edits(text, edits)
+    result = formatted(edited)
+    return edits if result == edited or formatted(text) != text else (difference(text, result),)
+
+
+def formatted(text: str, margin: str = "") -> str:
+    """Returns code with its lines indented and aligned. All lines but the first start with `margin`."""
+    lines = _lines(text)
+    edits = [
+        TextEdit(Span(text.rfind("\n", 0, line[0].start) + 1, line[0].start), margin + "  " * level)
+        for line, level in zip(lines, _levels(lines), strict=True)
+        if line and line is not lines[0]
+    ]
+    edits += [  # Keywords are spaced like other names: `in(a)`, `if[a]`. The only exception is `in [a]`.
+        TextEdit(Span(first.end, second.start), "")
+        for line in lines
+        for first, second in pairwise(line)
+        if first.type == "IDENT" and (first.text, second.text) in (("in", "("), ("if", "("), ("if", "["))
+    ]
+    return _aligned(_aligned(apply_edits(text, edits), _equals_sign), _trailing_comment)
+
+
+def indentation_levels(text: str) -> list[int]:
+    """Returns the level of indentation that each line should have."""
+    return list(_levels(_lines(text)))
+
+
+def _lines(text: str) -> Sequence[_Line]:
+    """Returns the tokens of each line. Line breaks in heredocs and block comments don't start a new one."""
+    lines: list[list[Token]] = [[]]
+    for token in tokens_with_trivia(text):
+        if token.type in ("NEWLINE", "LINE_BREAK"):
+            lines.append([])
+        else:
+            lines[-1].append(token)
+    return lines
+
+
+def _levels(lines: Sequence[_Line]) -> Iterator[int]:
+    """Yields the level of each line. All brackets that one line leaves open count as one level."""
+    opened_on: list[int] = []
+    for number, line in enumerate(lines):
+        balance = _balance(line)
+        if balance < 0:
+            del opened_on[balance:]
+        yield len(set(opened_on))
+        opened_on += [number] * balance
+
+
+def _balance(tokens: Sequence[Token]) -> int:
+    return sum((token.type in _OPENING) - (token.type in _CLOSING) for token in tokens)
+
+
+def _aligned(text: str, find: Callable[[_Line], int]) -> str:
+    """Aligns one token of consecutive lines. `find` returns its index, or 0 if a line has none."""
+    edits: list[TextEdit] = []
+    for _, lines in groupby(_lines(text), lambda line: find(line) > 0):
+        gaps = [Span(line[at - 1].end, line[at].start) for line in lines if (at := find(line))]
+        columns = {gap: gap.start - text.rfind("\n", 0, gap.start) for gap in gaps}
+        widest = max(columns.values(), default=0)
+        edits += [TextEdit(gap, " " * (widest - column + 1)) for gap, column in columns.items()]
+    return apply_edits(text, edits)
+
+
+def _equals_sign(line: _Line) -> int:
+    at = next((at for at, token in enumerate(line) if token.type == "EQUAL"), 0)
+    return 0 if _balance(line[at:]) else at
+
+
+def _trailing_comment(line: _Line) -> int:
+    return len(line) - 1 if line and line[-1].type == "COMMENT" and not line[-1].text.startswith("/*") else 0
