@@ -11,7 +11,7 @@ from pathlib import Path
 from statistics import median
 from time import perf_counter
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[1]
 STAGE = Path(__file__).with_name("stage.tf").read_text("utf-8")
 FINDINGS = Path(__file__).with_name("findings.tf").read_text("utf-8")
 

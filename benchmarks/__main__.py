@@ -1,6 +1,6 @@
 """Measures what people wait for, next to a peer in the same run.
 
-    python -m tests.bench [WORD …] [--repository FOLDER] [--smoke]
+    python -m benchmarks [WORD …] [--repository FOLDER] [--smoke]
 
 With words, only the rows with one of them in their name are measured. `--repository` is a large folder of Terraform
 code, for the row about public code. `--smoke` only shows that everything runs. Needs the `dev` extra and, for some
@@ -23,14 +23,14 @@ from pathlib import Path
 from statistics import median, quantiles
 from time import perf_counter
 
+from benchmarks.client import Client
+from benchmarks.process import FINDINGS, STAGE, code, in_turn, install, run, write_modules
 from splat_ls.lint.checker import FindingCache
 from splat_ls.lint.settings import Settings
 from splat_ls.module.module import Module
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span, TextEdit
-from tests.bench.client import Client
-from tests.bench.process import FINDINGS, STAGE, code, in_turn, install, run, write_modules
 
 CHECK = [sys.executable, "-m", "splat_ls", "check", "--exit-zero"]
 LIBRARIES = [sys.executable, "-c", "import lark, click"]

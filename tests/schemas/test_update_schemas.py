@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from hatch_build import is_old
+from scripts.update_schemas import SCHEMAS, Provider, both, convert, providers, table_type, written
 from splat_ls.schemas.table import TOKEN
-from tests.schemas.convert import SCHEMAS, Provider, both, convert, providers, table_type, written
 
 SCHEMA = {
     "attributes": {

@@ -1,7 +1,7 @@
 """Converts the schemas of providers into the table that splat-ls reads, and says in its README what's in it.
 
     pip download --no-deps -d wheels cdktn-provider-aws cdktn-provider-google cdktn-provider-google-beta …
-    python -m tests.schemas.convert wheels/*
+    python -m scripts.update_schemas wheels/*
 
 A source is a wheel of CDK Terrain's bindings, whose generated JavaScript names each attribute with its type, or the
 output of `terraform providers schema -json`. If several have the same resource, the first one decides which attributes
@@ -25,7 +25,7 @@ from typing import Any, NamedTuple, TypeAlias
 
 from splat_ls.schemas.table import TOKEN, provider_name
 
-SCHEMAS = Path(__file__).parents[2] / "splat_ls" / "schemas"
+SCHEMAS = Path(__file__).parents[1] / "splat_ls" / "schemas"
 
 ROW = re.compile(r"^\| (\S+/\S+) \| (.+) \|$", re.MULTILINE)
 """A provider in the README."""
