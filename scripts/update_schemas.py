@@ -1,12 +1,9 @@
 """Converts the schemas of providers into the table that splat-ls reads, and says in its README what's in it.
 
-    pip download --no-deps -d wheels cdktn-provider-aws cdktn-provider-google cdktn-provider-google-beta …
-    python -m scripts.update_schemas wheels/*
+    python -m scripts.update_schemas SOURCE …
 
 A source is a wheel of CDK Terrain's bindings, whose generated JavaScript names each attribute with its type, or the
-output of `terraform providers schema -json`. If several have the same resource, the first one decides which attributes
-it has. A type that isn't the same in all of them, or in today's table, becomes `a`, so that it can't cause a wrong
-finding for somebody who uses another version.
+output of `terraform providers schema -json`. See docs/schemas.md for how sources are merged.
 """
 
 from __future__ import annotations
@@ -77,9 +74,13 @@ def both(newer: Type, older: Type) -> Type:
 
 KINDS = {"string": "s", "number": "n", "bool": "b", "dynamic": "a"}
 NESTING = {"list": "l", "set": "t", "map": "m", "single": "", "group": ""}
+LOCKED = re.compile(r'provider "(\S+)" \{\s+version += "(\S+)"')
 
 
 def from_json(path: Path) -> Iterator[Provider]:
+    """Yields the providers in a file. It has no versions, so they come from the lock file next to it."""
+    lock = path.with_name(".terraform.lock.hcl")
+    versions = dict(LOCKED.findall(lock.read_text("utf-8"))) if lock.exists() else {}
     for address, schemas in json.loads(path.read_text("utf-8"))["provider_schemas"].items():
         sections = (("", "resource"), ("data.", "data_source"), ("ephemeral.", "ephemeral_resource"))
         resources = {
@@ -87,7 +88,7 @@ def from_json(path: Path) -> Iterator[Provider]:
             for prefix, section in sections
             for name, schema in schemas.get(f"{section}_schemas", {}).items()
         }
-        yield Provider(address.partition("/")[2], "", resources)
+        yield Provider(address.partition("/")[2], versions.get(address, ""), resources)
 
 
 def block(content: dict[str, Any], depth: int) -> Attributes:
@@ -199,9 +200,10 @@ def class_type(name: str, kind: str, classes: Classes, depth: int) -> Type:
 
 
 def from_table(path: Path) -> Iterator[Provider]:
-    source, *lines = zlib.decompress(path.read_bytes()).decode().splitlines()
+    header, *lines = zlib.decompress(path.read_bytes()).decode().splitlines()
+    source, _, version = header.partition(" ")
     pairs = (line.split(" ", 1) for line in lines)
-    yield Provider(source, "", {name: attributes(iter(TOKEN.findall(text))) for name, text in pairs})
+    yield Provider(source, version, {name: attributes(iter(TOKEN.findall(text))) for name, text in pairs})
 
 
 def attributes(tokens: Iterator[str]) -> Attributes:
@@ -230,15 +232,16 @@ def convert(paths: Sequence[Path], folder: Path = SCHEMAS) -> None:
     for path in [*paths, *sorted(table.iterdir())]:
         for provider in providers(path):
             print(path.name, provider.source, provider.version, len(provider.resources), file=sys.stderr)
-            if provider.version:
+            header = f"{provider.source} {provider.version}"
+            if provider.version and path in paths:
                 found.setdefault(provider.source, []).append(provider.version)
             for name, each in provider.resources.items():
-                _, known = files.setdefault(provider_name(name.rpartition(".")[2]), (provider.source, {}))
+                _, known = files.setdefault(provider_name(name.rpartition(".")[2]), (header, {}))
                 known[name] = merged(known[name], each) if name in known else each
-    for file, (source, resources) in files.items():
+    for file, (header, resources) in files.items():
         names = sorted(resources, key=lambda name: (name.rpartition(".")[2], name))  # What's alike compresses better.
         text = "".join(f"{name} {written(resources[name])}\n" for name in names)
-        (table / f"{file}.z").write_bytes(zlib.compress(f"{source}\n{text}".encode(), 9))
+        (table / f"{file}.z").write_bytes(zlib.compress(f"{header}\n{text}".encode(), 9))
     versions |= found
     rows = [f"| {source} | {', '.join(versions[source])} |" for source in sorted(versions, key=str.lower)]
     listed = "\n".join(["| provider | versions |", "|---|---|", *rows])

@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from hatch_build import is_old
-from scripts.update_schemas import SCHEMAS, Provider, both, convert, providers, table_type, written
-from splat_ls.schemas.table import TOKEN
+from scripts.update_schemas import ROW, SCHEMAS, Provider, both, convert, providers, table_type, written
+from splat_ls.schemas.table import TOKEN, table_major_version
 
 SCHEMA = {
     "attributes": {
@@ -125,7 +125,23 @@ def test_the_table_remembers_older_versions(tmp_path: Path) -> None:
     convert([tmp_path / "cdktn_provider_example.whl"], tmp_path)
     (provider,) = providers(table / "example.z")
     assert written(provider.resources["example_server"]) == "anything=a,disk=l(size=n),name=s,ports=a"
+    assert provider.version == "2.1.0"
     assert note.read_text().endswith("| a/other | 1.0, 0.9 |\n| someone/example | 2.1.0 |\n")
+
+
+def test_the_version_comes_from_the_lock_file(tmp_path: Path) -> None:
+    assert from_json(tmp_path).version == ""
+    lock = 'provider "registry.terraform.io/someone/example" {\n  version     = "3.2.1"\n}\n'
+    (tmp_path / ".terraform.lock.hcl").write_text(lock)
+    assert from_json(tmp_path).version == "3.2.1"
+
+
+def test_each_table_has_the_first_listed_version() -> None:
+    rows = ROW.findall((SCHEMAS / "README.md").read_text("utf-8"))
+    listed = {source.partition("/")[2]: int(versions.partition(".")[0]) for source, versions in rows}
+    del listed["google-beta"]  # It shares the table of `google`.
+    assert {path.stem: table_major_version(path.stem) for path in (SCHEMAS / "providers").iterdir()} == listed
+    assert table_major_version("unheardof") is None
 
 
 def test_the_table_says_how_old_it_is() -> None:
