@@ -11,6 +11,7 @@ const wheel = ["wheel", "--no-deps", "--wheel-dir", "dist/wheels", "--requiremen
 rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist/python", { recursive: true });
 execFileSync(process.env.PYTHON ?? "python3", [...pip, ...wheel], { stdio: "inherit" });
+cpSync("python/playground.py", "dist/playground.py");
 
 const python = await loadPyodide({ args: ["-OO"], _makeSnapshot: true });
 python.mountNodeFS("/dist", "dist");

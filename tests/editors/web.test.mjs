@@ -81,8 +81,34 @@ test("each example starts at something that's explained", async () => {
     await page.locator("#here", { hasText: "Move the cursor to a splat" }).waitFor();
     await page.getByLabel("Examples").focus();
     await page.getByLabel("Examples").selectOption({ label });
-    await page.locator(".explained").waitFor();
+    await page.locator(".explained, #here .finding").first().waitFor();
   }
+});
+
+test("a bare expression is explained and converted", async () => {
+  await editorOf(page).fill("var.list[*].id");
+  await page.getByRole("button", { name: "[for o in var.list : o.id]" }).click();
+  assert.equal(await editorOf(page).innerText(), "[for o in var.list : o.id]");
+});
+
+test("an attribute without a block is checked and fixed", async () => {
+  await editorOf(page).fill("subnet_ids = aws_subnet.private.*.id");
+  await page.getByRole("button", { name: "aws_subnet.private[*].id" }).click();
+  assert.equal(await editorOf(page).innerText(), "subnet_ids = aws_subnet.private[*].id");
+});
+
+test("a syntax error is shown until it's corrected", async () => {
+  await editorOf(page).fill('ids = ["😀" "b"]');
+  await page.locator("#all", { hasText: 'Syntax error: unexpected "b"' }).waitFor();
+  assert.equal(await page.locator(".cm-lintRange-error").innerText(), '"b"');
+  await editorOf(page).fill('ids = ["😀", "b"]');
+  await page.locator("#all", { hasText: "No findings" }).waitFor();
+});
+
+test("a splat that fails isn't offered as a `for` that fails", async () => {
+  await editorOf(page).fill('hosts = [{ name = "web" }]\nlocal.hosts[*].nmae');
+  await page.locator("#here", { hasText: "nmae" }).waitFor();
+  assert.doesNotMatch(await page.locator("#here").innerText(), /o\.nmae/);
 });
 
 test("text from the code stays text", async () => {

@@ -12,11 +12,18 @@ import { colors, hcl } from "./hcl";
 
 const FILE = "file:///main.tf";
 const SEVERITIES = ["error", "warning", "info", "hint"] as const;
+const CAPABILITIES = {
+  textDocument: {
+    codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ["quickfix", "refactor.rewrite"] } } },
+    publishDiagnostics: { versionSupport: true },
+  },
+};
 
 export function createEditor(parent: HTMLElement, doc: string, worker: Worker, more: Extension): EditorView {
   const client = new LSPClient({
     timeout: 2 ** 31 - 1, // Python may take minutes to arrive.
     initializationOptions: { "rules.prefer-splat": "hint" },
+    extensions: [{ clientCapabilities: CAPABILITIES }],
     notificationHandlers: { "textDocument/publishDiagnostics": showFindings },
   });
   const handlers = new Map<(message: string) => void, (event: MessageEvent) => void>();

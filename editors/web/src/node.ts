@@ -25,7 +25,7 @@ async function start(): Promise<Server> {
     readFile(`${folder}snapshot`),
     readFile(`${folder}files.json`, "utf8"),
   ]);
-  return startServer(folder, create, { snapshot: buffer as ArrayBuffer, files: JSON.parse(files) }, send);
+  return startServer("Connection", folder, create, { snapshot: buffer as ArrayBuffer, files: JSON.parse(files) }, send);
 }
 
 /** Takes the first message from what has been received, if it's complete. */

@@ -40,7 +40,7 @@ export function panel(here: HTMLElement, all: HTMLElement): Extension {
       isAsking = false;
       if (!isOutdated) {
         view.dispatch({ effects: explain.of(meaning.range) });
-        const parts = [...messages(view, head), ...explanation(meaning, view, actions)];
+        const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
         here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means."]));
         all.replaceChildren(...list(view));
       }
@@ -60,7 +60,7 @@ async function tooltip(view: EditorView, position: number): Promise<Tooltip | nu
   if (matchMedia("(hover: none)").matches) {
     return null;
   }
-  const parts = [...messages(view, position), ...explanation(await askMeaning(view, position), view)];
+  const parts = [...messages(view, position), ...explanation(await askMeaning(view, position), view, position)];
   return parts.length > 0 ? { pos: position, above: true, create: () => ({ dom: element("div", "explanation", ...parts) }) } : null;
 }
 
@@ -76,7 +76,7 @@ interface Meaning {
   range?: Range;
   sentence?: string;
   code?: string;
-  result?: string;
+  results?: { label: string; text: string }[];
 }
 
 async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
@@ -88,9 +88,12 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   }
   const [sentence, ...parts] = (hover.contents as MarkupContent).value.split("\n\n");
   const code = parts.map((part) => /^(`{3,})terraform\n(.*)\n\1$/.exec(part)?.[2]).find(Boolean);
-  const result = parts.map((part) => /^(`+)( ?)([^\n]*)\2\1$/.exec(part)?.[3]).find(Boolean);
+  const results = parts.flatMap((part) => {
+    const found = /^(?:(?<label>[\w ]+): )?(`+)( ?)(?<equals>= )?(?<text>[^\n]*)\3\2$/.exec(part)?.groups;
+    return found ? [{ label: found.label ?? (found.equals ? "Value" : "Type"), text: found.text! }] : [];
+  });
   const { start, end } = hover.range!;
-  return { range: { from: plugin.fromPosition(start), to: plugin.fromPosition(end) }, sentence, code, result };
+  return { range: { from: plugin.fromPosition(start), to: plugin.fromPosition(end) }, sentence, code, results };
 }
 
 function askActions(view: EditorView, offset: number): Promise<CodeAction[]> {
@@ -106,35 +109,44 @@ function findings(view: EditorView): Diagnostic[] {
   return found;
 }
 
+function findingsAt(view: EditorView, position: number): Diagnostic[] {
+  return findings(view).filter(({ from, to }) => from <= position && position <= to);
+}
+
 // ------------------------------------------------------------------------------------- the answers
 
 function* messages(view: EditorView, position: number): Generator<HTMLElement> {
-  for (const { from, to, severity, message, source } of findings(view)) {
-    if (from <= position && position <= to) {
-      yield element("p", `finding ${severity}`, ...withoutReplacement(message), element("small", "", source!));
-    }
+  for (const { severity, message, source } of findingsAt(view, position)) {
+    yield element("p", `finding ${severity}`, ...withoutReplacement(message), element("small", "", source!));
   }
 }
 
-/** Yields what an expression means, and buttons for the actions. */
-function* explanation({ sentence = "", code, result }: Meaning, view: EditorView, actions: CodeAction[] = []): Generator<HTMLElement> {
+/** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
+function* explanation({ sentence = "", code, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
   const isSame = !sentence.endsWith(":");
-  const same = actions.find(({ title }) => title === `Use \`${code}\``);
-  const others = isSame ? actions.filter((action) => action !== same) : actions;
+  const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
+  const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
+  const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));
+  const same = isWrong ? undefined : actions.find(({ title }) => title === `Use \`${code}\``);
+  const others = actions.filter((action) => action !== same && !ignores.includes(action));
+  const fixes = others.filter(({ kind }) => kind === "quickfix");
+  const rewrites = isWrong ? [] : others.filter(({ kind }) => kind !== "quickfix");
   if (isSame && sentence !== "") {
     yield element("p", "sentence", ...inline(sentence));
   }
-  if (result !== undefined) {
-    yield element("h2", "", result.startsWith("= ") ? "Value" : "Type");
-    yield element("pre", "", colored(result.replace(/^= /, "")));
+  for (const { label, text } of results) {
+    yield element("h2", "", label);
+    yield element("pre", "", colored(text));
   }
-  if (code !== undefined && (isSame || actions.length === 0)) {
+  if (code !== undefined && (isSame ? !isWrong : fixes.length === 0)) {
     yield element("h2", "", isSame ? "The same as" : "Probably meant");
     yield same ? buttons(view, [same]) : element("pre", "", colored(code));
   }
-  if (others.length > 0) {
-    yield element("h2", "", "Change it to");
-    yield buttons(view, others);
+  for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
+    if (group.length > 0) {
+      yield element("h2", "", heading);
+      yield buttons(view, group);
+    }
   }
 }
 

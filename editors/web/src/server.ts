@@ -19,7 +19,13 @@ export interface Build {
 }
 
 /** Starts the server. `folder` is where Python's own files are, and `create` comes from one of them. `send` gets the messages for the editor. */
-export async function startServer(folder: string, create: Create, { snapshot, files }: Build, send: (message: string) => void): Promise<Server> {
+export async function startServer(
+  pythonClass: "Connection" | "Playground",
+  folder: string,
+  create: Create,
+  { snapshot, files }: Build,
+  send: (message: string) => void,
+): Promise<Server> {
   const python = await loadPyodide({
     indexURL: folder,
     stdLibURL: `${folder}python.zip`,
@@ -30,7 +36,7 @@ export async function startServer(folder: string, create: Create, { snapshot, fi
     python.FS.mkdirTree(path.slice(0, path.lastIndexOf("/")));
     python.FS.writeFile(path, Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
   }
-  return { python, receive: python.globals.get("Connection")(send).receive };
+  return { python, receive: python.globals.get(pythonClass)(send).receive };
 }
 
 /** Makes room for a snapshot, which Pyodide doesn't do itself. */

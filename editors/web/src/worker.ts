@@ -11,7 +11,7 @@ async function start(): Promise<Server> {
     fetch(`${folder}snapshot.gz`).then(({ body }) => new Response(body!.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer()),
     fetch(`${folder}files.json`).then((answer) => answer.json()),
   ]);
-  return startServer(folder, create, { snapshot, files }, (message) => postMessage(message));
+  return startServer("Playground", folder, create, { snapshot, files }, (message) => postMessage(message));
 }
 
 addEventListener("message", async ({ data }) => {

@@ -1,0 +1,5 @@
+locals {
+  hosts = [{ name = "web" }, { name = "db" }]
+
+  names = local.hosts[*].nmae
+}

@@ -1,0 +1,148 @@
+"""Adapts the language server to the playground, where people paste fragments and no other server checks the syntax.
+
+The server gets a module in which each top-level attribute or expression has a block around it. Those blocks have lines
+of their own, so only line numbers differ between the page and the server.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from bisect import bisect_left
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from splat_ls.server.connection import Connection
+from splat_ls.syntax.lexer import INVALID, Token, lex
+from splat_ls.syntax.parser import parse_expression, unexpected_token
+from splat_ls.text.document import Document, Encoding
+
+_HEADER = re.compile(r"IDENT( IDENT| STRING)* LBRACE")
+_FULL_SYNC = 1
+
+
+class Playground:
+    """A `Connection` for the page's only document."""
+
+    def __init__(self, send: Callable[[str], object]) -> None:
+        self._send = send
+        self._connection = Connection(self._answer)
+        self._pasted = PastedText("")
+
+    def receive(self, text: str) -> None:
+        message = _with_lines(text, self._pasted.module_line)
+        match message.get("params"):
+            case {"textDocument": {"text": _} as content} | {"contentChanges": [content]}:
+                self._pasted = PastedText(content["text"])
+                content["text"] = self._pasted.module
+        self._connection.receive(json.dumps(message))
+
+    def _answer(self, text: str) -> None:
+        message = _with_lines(text, self._pasted.page_line)
+        match message:
+            case {"result": {"capabilities": capabilities}}:
+                capabilities["textDocumentSync"]["change"] = _FULL_SYNC
+            case {"params": {"diagnostics": diagnostics}} if self._pasted.error:
+                diagnostics.insert(0, self._pasted.error)
+        self._send(json.dumps(message))
+
+
+class PastedText:
+    """The page's text as a `module`, and its first syntax `error` as a diagnostic. Later ones often follow from it."""
+
+    def __init__(self, text: str) -> None:
+        self.error: dict[str, object] | None = None
+        self._document = Document(text)
+        lines = text.split("\n")
+        openers, closers = {}, {}
+        for tokens in self._fragments():
+            first, last = self._document.line_at(tokens[0].start), self._document.line_at(tokens[-1].end)
+            openers[first], closers[last] = _wrapper(tokens, f"line_{first + 1}")
+        module: list[str] = []
+        self._module_lines: list[int] = []
+        for number, line in enumerate(lines):
+            module += [openers[number]] if number in openers else []
+            self._module_lines.append(len(module))
+            module += [line, closers[number]] if number in closers else [line]
+        self.module = "\n".join(module)
+
+    def module_line(self, page_line: int) -> int:
+        return self._module_lines[min(page_line, len(self._module_lines) - 1)]
+
+    def page_line(self, module_line: int) -> int:
+        return min(bisect_left(self._module_lines, module_line), len(self._module_lines) - 1)
+
+    def _fragments(self) -> Iterator[list[Token]]:
+        """Yields the attributes and expressions outside of blocks, and checks the syntax on the way."""
+        open_braces: list[Token] = []
+        at = 0
+        while tokens := _statement(self._document.text, at):
+            at = tokens[-1].end
+            if _is_header(tokens):
+                open_braces.append(tokens[-1])
+            elif tokens[0].text == "}" and open_braces:
+                open_braces.pop()
+            elif open_braces and not _is_attribute(tokens):
+                self._report(tokens[0], tokens[-1], "expected `name = value` or a block")
+            else:
+                self._check_expression(tokens)
+                if not open_braces:
+                    yield tokens
+        if open_braces:
+            self._report(open_braces[-1], open_braces[-1], "this block isn't closed")
+
+    def _check_expression(self, tokens: list[Token]) -> None:
+        text = self._document.text[: tokens[-1].end]
+        start = tokens[1].end if _is_attribute(tokens) else tokens[0].start
+        if parse_expression(text, start) is None:
+            token = unexpected_token(text, start)
+            if word := (token.text[:1] if token.type == INVALID else token.text).strip():
+                self._report(token, token, f"unexpected `{word}`")
+            else:
+                self._report(tokens[0], tokens[-1], "the expression is incomplete")
+
+    def _report(self, first: Token, last: Token, reason: str) -> None:
+        positions = (self._document.position(offset, Encoding.UTF16) for offset in (first.start, last.end))
+        start, end = ({"line": line, "character": column} for line, column in positions)
+        message = f"Syntax error: {reason}"
+        self.error = self.error or {"range": {"start": start, "end": end}, "code": "syntax", "message": message}
+
+
+def _statement(text: str, at: int) -> list[Token]:
+    """Returns the tokens of the next block header, closing brace, attribute or expression."""
+    tokens: list[Token] = []
+    depth = 0
+    for token in lex(text, at):
+        if token.type == INVALID and token.text == "}":
+            return tokens or [token]
+        if token.type == "NEWLINE" and not depth:
+            if tokens:
+                break
+            continue
+        tokens.append(token)
+        depth += (token.type == "LBRACE") - (token.type == "RBRACE")
+        if token.type == "LBRACE" and _is_header(tokens):
+            break
+    return tokens
+
+
+def _is_header(tokens: list[Token]) -> bool:
+    return not _is_attribute(tokens) and bool(_HEADER.fullmatch(" ".join(token.type for token in tokens)))
+
+
+def _is_attribute(tokens: list[Token]) -> bool:
+    return [token.type for token in tokens[:2]] == ["IDENT", "EQUAL"]
+
+
+def _wrapper(tokens: list[Token], name: str) -> tuple[str, str]:
+    """Returns the lines to put before and after a fragment."""
+    if not _is_attribute(tokens):
+        return f"locals {{ {name} = (", ") }"
+    return f'resource "terraform_data" "{name}" {{' if tokens[0].text in ("count", "for_each") else "locals {", "}"
+
+
+def _with_lines(message: str, convert: Callable[[int], int]) -> Any:
+    """Parses a message, and converts the line of each position in it."""
+    return json.loads(
+        message, object_hook=lambda each: each | {"line": convert(each["line"])} if "line" in each else each
+    )

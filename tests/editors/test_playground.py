@@ -1,0 +1,71 @@
+"""The playground's fragments, syntax errors and examples, without a browser."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from editors.web.python.playground import PastedText, Playground
+
+EXAMPLES = Path(__file__).parents[2] / "editors" / "web" / "examples"
+
+
+def findings(text: str) -> list[tuple[int, str]]:
+    """Returns the line and the code of each diagnostic."""
+    answers: list[str] = []
+    playground = Playground(answers.append)
+    document = {"uri": "untitled:main.tf", "languageId": "terraform", "version": 1, "text": text}
+    for message in (
+        {"id": 1, "method": "initialize", "params": {"capabilities": {}}},
+        {"method": "textDocument/didOpen", "params": {"textDocument": document}},
+    ):
+        playground.receive(json.dumps({"jsonrpc": "2.0", **message}))
+    return [(each["range"]["start"]["line"], each["code"]) for each in json.loads(answers[-1])["params"]["diagnostics"]]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("", []),
+        ("var.a.*.id # A comment.", [(0, "legacy-splat")]),
+        ("var.a.[*]", [(0, "invalid-splat")]),
+        ("a = 1\n\nb = {\n  c = var.a.*.id\n}\nvar.a.0\n", [(3, "legacy-splat"), (5, "legacy-index")]),
+        ('variable "a" { type = map(object({ id = string })) }\nvar.a[*].id', [(1, "map-splat")]),
+        ('for_each = ["a"]', [(0, "for-each-list")]),
+        ("a = <<END\n}\nEND\nb = [1 2]\nc = var.a.0", [(3, "syntax"), (4, "legacy-index")]),
+    ],
+)
+def test_fragments(text, expected):
+    assert findings(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "reason"),
+    [
+        ("var.a[*].", 0, "the expression is incomplete"),
+        ('a = "b\nc = 1', 0, "the expression is incomplete"),
+        ("locals {\n  a = [\n    1\n    2\n  ]\n}", 3, "unexpected `2`"),
+        ("locals {\n  a = [1\n}", 1, "the expression is incomplete"),
+        ("locals {\n  a\n}", 1, "expected `name = value` or a block"),
+        ("locals {\n  a = 1\n", 0, "this block isn't closed"),
+        ("locals {\n}\n}", 2, "unexpected `}`"),
+    ],
+)
+def test_syntax_errors(text, line, reason):
+    error = PastedText(text).error
+    assert (error["range"]["start"]["line"], error["message"]) == (line, f"Syntax error: {reason}")
+
+
+@pytest.mark.parametrize(
+    ("name", "code"),
+    [
+        ("10-get-one-id", "splat-index"),
+        ("11-find-a-typo", "unknown-attribute"),
+        ("12-find-a-missing-splat", "missing-splat"),
+        ("13-join-inner-lists", "type-mismatch"),
+    ],
+)
+def test_examples_of_type_errors(name, code):
+    assert [found for _, found in findings((EXAMPLES / f"{name}.tf").read_text("utf-8"))] == [code]
