@@ -4,43 +4,21 @@ from __future__ import annotations
 
 import json
 import subprocess
-import sys
-from collections.abc import Sequence
 from pathlib import Path
 from time import perf_counter
 from typing import Any
 
-BARE = """
-from lsprotocol.types import PublishDiagnosticsParams
-from pygls.lsp.server import LanguageServer
-
-server = LanguageServer("bare", "1")
-
-@server.feature("textDocument/didOpen")
-@server.feature("textDocument/didChange")
-def publish_nothing(params):
-    document = params.text_document
-    server.text_document_publish_diagnostics(PublishDiagnosticsParams(document.uri, [], document.version))
-
-server.start_io()
-"""
-"""Keeps the text of open documents, and finds nothing in them."""
+from benchmarks.process import SPLAT_LS
 
 
 class Client:
-    def __init__(self, command: Sequence[str]) -> None:
-        self._process = subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
-        )
-        self._last = 0
+    """An editor with one file."""
 
-    @classmethod
-    def ours(cls) -> Client:
-        return cls([sys.executable, "-m", "splat_ls", "serve"])
-
-    @classmethod
-    def bare_pygls(cls) -> Client:
-        return cls([sys.executable, "-c", BARE])
+    def __init__(self, path: Path) -> None:
+        command = [*SPLAT_LS, "serve"]
+        self._process = subprocess.Popen(command, cwd=path.parent, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self._path = path
+        self._version = 0
 
     def __enter__(self) -> Client:  # noqa: PYI034  (It isn't for subclasses.)
         return self
@@ -49,53 +27,43 @@ class Client:
         self._process.kill()
         self._process.communicate()
 
-    def notify(self, method: str, params: object) -> None:
-        self._send({"method": method, "params": params})
-
-    def request(self, method: str, params: object) -> Any:
-        self._last += 1
-        self._send({"id": self._last, "method": method, "params": params})
-        return self.wait(lambda message: message.get("id") == self._last and "method" not in message)
-
-    def initialize(self, root: Path) -> None:
-        options = {"diagnostics": {"delay": 0}}
-        params = {"processId": None, "rootUri": root.as_uri(), "capabilities": {}, "initializationOptions": options}
-        self.request("initialize", params)
-
-    def open(self, path: Path) -> None:
-        document = {"uri": path.as_uri(), "languageId": "terraform", "version": 0, "text": path.read_text("utf-8")}
-        self.notify("textDocument/didOpen", {"textDocument": document})
-
-    def published(self, path: Path, version: int) -> None:
-        """Waits for the findings in a version of a file."""
-        wanted = (path.as_uri(), version)
-        self.wait(
-            lambda message: (
-                message.get("method") == "textDocument/publishDiagnostics"
-                and (message["params"]["uri"], message["params"].get("version")) == wanted
-            )
-        )
-
-    def type(self, path: Path, version: int) -> float:
-        """Types a character, and returns how many seconds it takes until its findings are there."""
-        at = {"line": 15, "character": 14}
-        document = {"uri": path.as_uri(), "version": version}
-        change = {"range": {"start": at, "end": at}, "text": "x"}
-        start = perf_counter()
-        self.notify("textDocument/didChange", {"textDocument": document, "contentChanges": [change]})
-        self.published(path, version)
-        return perf_counter() - start
-
-    def wait(self, wanted: Any) -> Any:
-        while not wanted(message := self._read()):
+    def open(self) -> None:
+        """Initializes the server, opens the file and waits for its findings."""
+        params = {
+            "rootUri": self._path.parent.as_uri(),
+            "capabilities": {"textDocument": {"publishDiagnostics": {"versionSupport": True}}},
+            "initializationOptions": {"diagnostics": {"delay": 0}},
+        }
+        self._send({"id": 1, "method": "initialize", "params": params})
+        while self._read().get("id") != 1:
             pass
-        return message
+        self._send({"method": "initialized", "params": {}})
+        document = {**self._document, "languageId": "terraform", "text": self._path.read_text("utf-8")}
+        self._send({"method": "textDocument/didOpen", "params": {"textDocument": document}})
+        self._wait_for_findings()
+
+    def edit(self, line: int, start: int, end: int, text: str) -> float:
+        """Replaces a part of a line, and returns the seconds until the file's findings arrive."""
+        self._version += 1
+        range_ = {"start": {"line": line, "character": start}, "end": {"line": line, "character": end}}
+        params = {"textDocument": self._document, "contentChanges": [{"range": range_, "text": text}]}
+        begun = perf_counter()
+        self._send({"method": "textDocument/didChange", "params": params})
+        self._wait_for_findings()
+        return perf_counter() - begun
 
     @property
-    def megabytes(self) -> float:
-        """The memory in use, on Linux."""
+    def peak_megabytes(self) -> float:
         status = Path(f"/proc/{self._process.pid}/status").read_text("utf-8")
-        return int(status.split("VmRSS:")[1].split()[0]) / 1024
+        return int(status.split("VmHWM:")[1].split()[0]) / 1024
+
+    @property
+    def _document(self) -> dict[str, object]:
+        return {"uri": self._path.as_uri(), "version": self._version}
+
+    def _wait_for_findings(self) -> None:
+        while not self._document.items() <= self._read().get("params", {}).items():
+            pass
 
     def _send(self, message: dict[str, object]) -> None:
         assert self._process.stdin

@@ -1,61 +1,47 @@
-"""Programs that are measured, and the code they get."""
+"""Runs programs and measures their time and memory."""
 
 from __future__ import annotations
 
 import os
 import subprocess
 import sys
-from collections.abc import Callable, Sequence
+import tempfile
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from statistics import median
 from time import perf_counter
 
 ROOT = Path(__file__).parents[1]
-STAGE = Path(__file__).with_name("stage.tf").read_text("utf-8")
-FINDINGS = Path(__file__).with_name("findings.tf").read_text("utf-8")
-
-
-def code(lines: int, template: str = STAGE, file: int = 0) -> str:
-    """Returns about as many lines, in which every copy of the template has names of its own, also in other files."""
-    count = max(lines // template.count("\n"), 1)
-    return "\n".join(template.replace("NN", str(file * count + number)) for number in range(count))
-
-
-def write_modules(folder: Path, files: int, lines: int, template: str = STAGE) -> None:
-    for number in range(files):
-        module = folder / f"module-{number}"
-        module.mkdir(parents=True)
-        (module / "main.tf").write_text(code(lines, template, number), "utf-8")
+SPLAT_LS = (sys.executable, "-m", "splat_ls")
 
 
 @dataclass(frozen=True)
-class Cost:
+class Run:
+    status: int
+    output: str
     seconds: float
-    cpu: float
-    megabytes: float
+    cpu_seconds: float
+    peak_megabytes: float
 
 
-def run(command: Sequence[str], folder: Path) -> Cost:
-    """Runs a program. Its memory is the most that it had at once."""
-    start = perf_counter()
-    with subprocess.Popen(command, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-    assert process.returncode in (0, 3), command  # `terraform fmt -check` ends with 3 if it would change something.
-    kilobytes = usage.ru_maxrss / (1024 if sys.platform == "darwin" else 1)
-    return Cost(perf_counter() - start, usage.ru_utime + usage.ru_stime, kilobytes / 1024)
-
-
-def in_turn(runs: int, ours: Callable[[], float], peer: Callable[[], float]) -> tuple[float, float]:
-    """Returns the medians of two measurements that take turns, so that both see the same machine."""
-    pairs = [(ours(), peer()) for _ in range(runs)]
-    return median(pair[0] for pair in pairs), median(pair[1] for pair in pairs)
+def run(command: Sequence[str], folder: Path, statuses: Container[int] = (0,)) -> Run:
+    """Runs a program. Any exit status but the given ones ends the benchmark."""
+    environment = {**os.environ, "CHECKPOINT_DISABLE": "1", "TFLINT_DISABLE_VERSION_CHECK": "1"}
+    with tempfile.TemporaryFile() as log:
+        start = perf_counter()
+        with subprocess.Popen(command, cwd=folder, env=environment, stdout=log, stderr=log) as process:
+            _, status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+        seconds = perf_counter() - start
+        log.seek(0)
+        output = log.read().decode()
+    if process.returncode not in statuses or "Traceback (most recent call last)" in output:
+        sys.exit(f"`{' '.join(command)}` exited with {process.returncode} in {folder}:\n{output[-2000:]}")
+    return Run(process.returncode, output, seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
 def install(folder: Path) -> None:
     """Installs the package for the programs started from here. In a checkout, they'd build their parse tables."""
-    pip = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-build-isolation"]
-    subprocess.run([*pip, "--target", folder, ROOT], check=True)
+    pip = [sys.executable, "-m", "pip", "install", "--no-deps", "--no-build-isolation"]
+    run([*pip, "--target", str(folder), "."], ROOT)
     os.environ["PYTHONPATH"] = str(folder)
-    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
