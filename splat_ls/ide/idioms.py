@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from splat_ls.fixes.conversions import enclosing_try
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.instance_keys import has_same_count, is_switch
 from splat_ls.semantic.references import number_of
+from splat_ls.splat.site import never_fails
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import (
     AttributeStep,
@@ -27,7 +29,9 @@ def modern_idiom(context: Context) -> str | None:
     match context.node:
         case Call(name="element", arguments=(taken, Number(text="0"))):
             return _first(context, taken)
-        case Call(name="element", arguments=(taken, Traversal(source=Variable(name="count")))):
+        case Call(name="element", arguments=(taken, Traversal(source=Variable(name="count")))) if not context.binds(
+            "count"
+        ):
             return _with_own_index(context, taken)
         case Traversal(source=source, steps=(index,)) if number_of(index) == 0:
             return _first(context, source) if isinstance(source, Call) else None
@@ -39,7 +43,7 @@ def modern_idiom(context: Context) -> str | None:
 def _first(context: Context, taken: Expression) -> str | None:
     """Returns `x[0].a` for the first element of `x[*].a`, with a fallback if that's added to the end of the list."""
     match unwrap(taken):
-        case Call(name="concat", arguments=(splat, last)) if isinstance(fallback := unwrap(last), Tuple):
+        case Call(name="concat", arguments=(splat, last), expand=False) if isinstance(fallback := unwrap(last), Tuple):
             first = _indexed(context, unwrap(splat), "0")
             is_single = first is not None and len(fallback.items) == 1
             return f"try({first}, {context.placed.text_of(fallback.items[0])})" if is_single else None
@@ -88,5 +92,7 @@ def _source(context: Context, splat: Expression) -> str | None:
     found = splats(context.inside(splat)) if isinstance(splat, Traversal) else ()
     if len(found) != 1 or found[0].site.rest or found[0].source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
         return None
+    if enclosing_try(context) and not never_fails(found[0].source_value, found[0].site.each_steps):
+        return None  # An index only fails for its own element.
     has_steps = all(isinstance(step, AttributeStep) for step in found[0].site.each_steps)
     return found[0].source_code if has_steps else None

@@ -1,0 +1,88 @@
+from __future__ import annotations
+
+import pytest
+
+from tests.engine.hosts import FILES
+from tests.fixes.support import rewrites
+
+LOCAL = "locals {\n  x = %s\n}\n"
+LOOP = "[f$0or h in var.list : h.name]"
+
+
+@pytest.mark.parametrize(
+    ("expression", "expected"),
+    [
+        (f"{LOOP}[0]", "(var.list[*].name)[0]"),
+        (f'contains({LOOP}, "a")', 'contains(var.list[*].name, "a")'),
+        (f"concat({LOOP}, [1])", "concat(var.list[*].name, [1])"),
+        (f"var.on ? {LOOP} : []", "var.on ? var.list[*].name : []"),
+        ("local.tuple[$0*].name == []", "[for o in local.tuple : o.name] == []"),
+        ('var.list[$0*].name == tolist(["a"])', 'tolist([for o in var.list : o.name]) == tolist(["a"])'),
+        ("local.tuple[$0*].nics[*].ip == var.any", "[for o in local.tuple : o.nics[*].ip] == var.any"),
+        ("var.one[$0*].name == []", "[for o in [var.one] : o.name if o != null] == []"),
+        ("try(var.any[$0*].name, [])", "try([for o in var.any : o.name], [])"),
+        ("(var.list)[$0*].name", "[for o in(var.list) : o.name]"),
+        ("e$0lement(var.list[*].name, 0)", "var.list[0].name"),
+        ('try(e$0lement(module.counted[*].name, 0), "")', 'try(module.counted[0].name, "")'),
+    ],
+)
+def test_converted(expression: str, expected: str) -> None:
+    assert rewrites(LOCAL % expression, FILES)[0][0] == LOCAL % expected
+
+
+@pytest.mark.parametrize(
+    ("expression", "reason"),
+    [
+        (f'{LOOP} == ["a"]', "`==`"),
+        (f'contains([["a"]], {LOOP})', "`contains`"),
+        (f"concat({LOOP}, var.list[*].port)", "`concat`"),
+        (f"var.on ? {LOOP} : var.one.zones", "the conditional"),
+        (f"[for o in [{LOOP}] : o != []]", "`!=`"),
+        (f"{LOOP}\n  y = {{ a = local.x }}\n  z = local.y.a == []", "`==`"),
+        (f"[{LOOP}, local.x]", "other code"),
+        ("var.list[$0*].name == var.one.ips", "`==`"),
+        ("toset(var.list[$0*].name) == var.one.zones", "`==`"),
+        ("var.map[$0*].name", "is a map"),
+        ("var.any[$0*]", "may not be a list"),
+        ("can([f$0or h in var.any : h.name])", "may not be a list"),
+        ("[f$0or h in var.list : h.disk[*].size]", "A splat would fail"),
+        ("[f$0or h in var.list : h.name # why\n]", "A comment"),
+    ],
+)
+def test_refused(expression: str, reason: str) -> None:
+    (found,) = rewrites(LOCAL % expression, FILES)[1]
+    assert reason in found
+
+
+@pytest.mark.parametrize(
+    ("block", "is_refused"),
+    [
+        ('module "m" {\n  source = "./m"\n  typed = %s\n}\n', False),
+        ('module "m" {\n  source = "./m"\n  untyped = %s\n}\n', True),
+        ('resource "terraform_data" "a" {\n  triggers_replace = %s\n}\n', True),
+        ('resource "terraform_data" "a" {\n  input = %s\n}\nlocals { b = terraform_data.a.output == [] }\n', True),
+        ('resource "terraform_data" "a" {\n  for_each = { a = %s }\n  input = each.value == []\n}\n', True),
+        ('resource "terraform_data" "a" {\n  for_each = toset(%s)\n  input = each.value == var.any\n}\n', False),
+    ],
+)
+def test_readers_of_an_argument(block: str, is_refused: bool) -> None:
+    child = 'variable "typed" { type = list(string) }\nvariable "untyped" {}\nlocals { a = var.typed == var.untyped }\n'
+    converted, refused = rewrites(block % LOOP, {**FILES, "m/main.tf": child})
+    assert (bool(converted), bool(refused)) == (not is_refused, is_refused)
+
+
+def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
+    assert rewrites(LOCAL % 'try(e$0lement(var.list[*].tags.env, 0), "")', FILES) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("a = [\n    f$0or o in f(\n      x,\n    ) : o.a\n  ]", "a = f(\n    x,\n  )[*].a"),
+        ("a = [\n    f$0or o in x : o.a\n  ]\n  long = 1", "a    = x[*].a\n  long = 1"),
+        ("a = x[$0*].a # one\n  b = 1      # two", "a = [for o in x : o.a] # one\n  b = 1                  # two"),
+        ("a = x[$0*].a\n     unformatted = 1", "a = [for o in x : o.a]\n     unformatted = 1"),
+    ],
+)
+def test_formatting(before: str, after: str) -> None:
+    assert rewrites(f"locals {{\n  {before}\n}}\n", {})[0][0] == f"locals {{\n  {after}\n}}\n"
