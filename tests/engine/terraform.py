@@ -40,12 +40,25 @@ def failing_plans(root: Path, names: list[str]) -> dict[str, list[Problem]]:
     while left := [name for name in names if name not in found]:
         calls = [f'module "m{i}" {{\n  source = "./{name}"\n}}\n' for i, name in enumerate(left)]
         (root / "main.tf").write_text("".join(calls), "utf-8")
-        new = _problems(_run(root, "init", "-input=false", "-backend=false", "-json"))
-        new = new or _problems(_run(root, "plan", "-input=false", "-lock=false", "-json"))
+        new = _problems(plan_errors(root))
         if not new:
             break
         found |= new
     return found
+
+
+def plan_errors(folder: Path) -> list[dict]:
+    """Plans the module in a folder and returns the engine's errors."""
+    errors = _errors(_run(folder, "init", "-input=false", "-backend=false", "-json"))
+    return errors or _errors(_run(folder, "plan", "-input=false", "-lock=false", "-json"))
+
+
+def outputs(folder: Path) -> dict:
+    """Applies the module in a folder and returns the values of its outputs."""
+    for command in (["init"], ["apply", "-auto-approve", "-input=false"], ["output", "-json"]):
+        done = _run(folder, *command, "-no-color")
+        assert not done.returncode, done.stderr[:3000]
+    return {name: output["value"] for name, output in json.loads(done.stdout).items()}
 
 
 def failing_tests(folder: Path) -> str:
@@ -67,21 +80,18 @@ def _run(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def _problems(done: subprocess.CompletedProcess[str]) -> dict[str, list[Problem]]:
-    """Returns the errors that a command reports, by the first folder of their paths."""
+def _errors(done: subprocess.CompletedProcess[str]) -> list[dict]:
+    rows = [json.loads(line).get("diagnostic", {}) for line in done.stdout.splitlines() if line.startswith("{")]
+    errors = [row for row in rows if row.get("severity") == "error"]
+    assert errors or not done.returncode, (done.stdout + done.stderr)[-3000:]
+    return errors
+
+
+def _problems(errors: list[dict]) -> dict[str, list[Problem]]:
+    """Groups errors by the first folder of their paths."""
     found: dict[str, list[Problem]] = defaultdict(list)
-    for line in done.stdout.splitlines():
-        diagnostic = json.loads(line).get("diagnostic", {}) if line.startswith("{") else {}
-        if diagnostic.get("severity") == "error":
-            place = diagnostic["range"]
-            name, _, path = place["filename"].partition("/")
-            found[name].append(
-                Problem(
-                    path,
-                    place["start"]["line"],
-                    diagnostic["snippet"]["code"].strip(),
-                    f"{diagnostic['summary']}: {diagnostic['detail']}",
-                )
-            )
-    assert found or not done.returncode, (done.stdout + done.stderr)[-3000:]
+    for error in errors:
+        name, _, path = error["range"]["filename"].partition("/")
+        line, code = error["range"]["start"]["line"], error["snippet"]["code"].strip()
+        found[name].append(Problem(path, line, code, f"{error['summary']}: {error['detail']}"))
     return found
