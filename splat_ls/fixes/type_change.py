@@ -14,8 +14,8 @@ from itertools import takewhile
 from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
+from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context, contexts, splats
-from splat_ls.semantic.expected_type import attribute_type
 from splat_ls.semantic.readers import readers
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import (
@@ -148,7 +148,7 @@ def _attribute_effects(context: Context, change: TypeChange) -> _Effects:
             variable = iterator.name if isinstance(iterator, Variable) else default
             yield from ((use, change) for use in _uses(context, attributes_in(block, blocks[:-1]), variable))
         case "module", (label,), _ if child := module.child(label):
-            if not attribute_type(module, context.placed).is_exact:
+            if not expectation(module, context.placed).type.is_exact:
                 yield from _after_steps(readers(child, f"var.{name}"), change.nested(1))
         case "resource", ("terraform_data", _), "triggers_replace":
             yield "`triggers_replace`"
@@ -170,7 +170,7 @@ def _after_steps(traversals: Iterable[Context], change: TypeChange) -> _Effects:
 
 def _uses(context: Context, attributes: Iterable[PlacedAttribute], name: str) -> Iterator[Context]:
     for placed in attributes:
-        for use in contexts(context.module, placed, (Variable,)):
+        for use in contexts(context.module, placed):
             if isinstance(use.node, Variable) and use.node.name == name:
                 yield use
 

@@ -56,8 +56,7 @@ def _with_own_index(context: Context, taken: Expression) -> str | None:
     splat = unwrap(taken)
     address = _source(context, splat)
     block = context.module.declaration(address) if address else None
-    own = context.placed.blocks[0].attribute("count")
-    if block is None or own is None or "count" not in block.arguments or not has_same_count(block, own):
+    if block is None or not has_same_count(context, block):
         return None
     return _indexed(context, splat, "count.index")
 

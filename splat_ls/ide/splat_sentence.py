@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.ide.wording import capitalized, code, elements, of_path, ordinal
-from splat_ls.lint.guards import is_guarded
 from splat_ls.rules.single_value_splat import kind_of_single
 from splat_ls.semantic.context import Splat
+from splat_ls.semantic.null_guards import may_splat_null
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import FullSplatStep, IndexStep, Keyword, LegacyIndexStep, LegacySplatStep, Number, Step
@@ -32,7 +32,7 @@ def splat_sentence(found: Sequence[Splat]) -> str:
         sentence = _bare(first)
     else:
         sentence = _of_each(first, found[1:])
-    nullable = next((each for each in found if _fails_by_default(each)), None)
+    nullable = next((each for each in found if may_splat_null(each)), None)
     if nullable:
         sentence += f". Fails when {code(_source(nullable))} is null"
     return capitalized(sentence)
@@ -47,11 +47,6 @@ def _source(splat: Splat) -> str:
 
 def _steps(splat: Splat, start: int, end: int | None = None) -> str:
     return equivalent_steps(splat.site.traversal, splat.context.source_text, start, end)
-
-
-def _fails_by_default(splat: Splat) -> bool:
-    source = splat.source_value
-    return source.is_sequence and source.null is Nullness.DEFAULT and not is_guarded(splat)
 
 
 def _of_single(splat: Splat) -> str:

@@ -9,6 +9,7 @@ from typing import Final
 from splat_ls.fixes.fix import shortened
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import definition
 from splat_ls.splat.text import one_line
 from splat_ls.syntax.nodes import Call, Conditional, Expression, Number, unwrap
 from splat_ls.text.markup import code_span
@@ -55,7 +56,7 @@ def elements(context: Context, source: Expression) -> Elements:
     if block and (block.repetition is not Repetition.COUNT or block.address != _address(context, source)):
         block = None
     count = value.length if value.is_complete and value.sensitive is not Tristate.YES else None
-    is_switch = block is not None and _is_switch(context.module.definition(block.expression("count")))
+    is_switch = block is not None and _is_switch(definition(context.module, block.expression("count")))
     return Elements("instance" if block or value.instances else "element", count, is_switch)
 
 

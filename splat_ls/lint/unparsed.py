@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.syntax.lexer import INVALID, lex
-from splat_ls.syntax.parser import unexpected_token
+from splat_ls.syntax.parser import TOO_DEEP, unexpected_token
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset
 
@@ -29,5 +29,6 @@ def unparsed_splats(tree: Tree) -> Iterator[tuple[Offset, str]]:
             if _STAR.search("".join(code)):
                 token = unexpected_token(attribute.text, attribute.value_start)
                 text = token.text[:1] if token.type == INVALID else token.text.strip()
+                state = "too deeply nested" if token.type == TOO_DEEP else "incomplete"
                 at = start + placed.start
-                yield (at + token.start, f"unexpected `{text}`") if text else (at, "the expression is incomplete")
+                yield (at + token.start, f"unexpected `{text}`") if text else (at, f"the expression is {state}")

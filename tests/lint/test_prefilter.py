@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.lint.checker import find_in_attribute, is_trivial
+from splat_ls.lint.checker import check_attribute, is_trivial
 from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.semantic.context import AttributeContext
 from tests.module.support import module_of
+from tests.rules.support import files_of
 
 
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 def test_trivial_attributes_have_no_findings(rule: Rule) -> None:
-    module = module_of(rule.examples.split("\n#- ")[0])
-    rules = [each for each in RULES if not each.arguments]
+    module = module_of(files_of(rule.examples))
     for section in module.files["main.tf"].sections:
-        for placed in section.attributes():
-            if is_trivial(placed) and placed.attribute.name not in ("count", "for_each"):
-                assert not find_in_attribute(module, placed, rules)
+        for placed in filter(is_trivial, section.attributes()):
+            assert check_attribute(AttributeContext(module, placed), RULES, Settings()) == []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from splat_ls.module.locations import locate
 from splat_ls.module.module import Module
 from splat_ls.text.span import Span
 from tests.module.support import module_of
@@ -53,7 +54,7 @@ PLACES = {
 
 def place_text(module: Module, address: str, files: Mapping[str, str]) -> str:
     """Returns the file that declares something, and the text of the place."""
-    place = module.place(address)
+    place = locate(module, address)
     assert place
     path, span = place
     return f"{path}: {files[path][span.start : span.end]}"
@@ -71,7 +72,7 @@ def test_outputs_of_a_child_module_are_there() -> None:
     module = module_of(files)
     assert place_text(module, "module.m.o", files) == 'm/outputs.tf: output "o"'
     assert place_text(module, "module.m.gone", files) == 'main.tf: module "m"'
-    assert module.place("local.gone") is None
+    assert locate(module, "local.gone") is None
 
 
 JSON = """\
@@ -92,7 +93,7 @@ JSON = """\
 def test_json_declares_the_same_things() -> None:
     module = module_of({"a.tf.json": JSON, "m/a.tf.json": '{ "output": { "o": { "value": "${[1]}" } } }'})
     given = "object({ n = number })"
-    data = f"object({{ id = string, input = {given}, output = {given}, store = any, triggers_replace = any }})"
+    data = f"object({{ id = string, input = {given}, output = {given}, triggers_replace = any }})"
     types = {address: str(module.value(address).type) for address in module.addresses}
     assert types == {
         "var.v": "list(object({ a = string }))",
@@ -106,7 +107,7 @@ def test_json_declares_the_same_things() -> None:
         "output.o": "tuple([any, bool, any])",
     }
     assert module.value("local.path").data == "a\\b"
-    assert module.place("var.v") == ("a.tf.json", Span(0, 0))
+    assert locate(module, "var.v") == ("a.tf.json", Span(0, 0))
 
 
 def test_broken_json_declares_nothing() -> None:

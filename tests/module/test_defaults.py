@@ -88,23 +88,6 @@ def test_files_set_variables() -> None:
 
 
 def test_defaults_of_some_variables() -> None:
-    module = module_of(VARIABLES).with_defaults({"var.on"})
+    module = module_of(VARIABLES).without_defaults({"var.names"})
     assert module.value("var.on").data is False
     assert module.value("var.names").length is None
-
-
-def test_what_is_read_by_default_is_noted() -> None:
-    module = module_of(VARIABLES)
-    for _ in range(2):
-        _, reads = module.track_dependencies(lambda: module.by_default.value("terraform_data.a"))
-        assert reads == {"terraform_data.a", "terraform_data.a.*", "var.on"}
-
-
-def test_edits_change_defaults() -> None:
-    module = module_of({"main.tf": VARIABLES, "terraform.tfvars": ""})
-    assert module.by_default.value("terraform_data.a").length == 0
-    for text, files in ((VARIABLES.replace("false", "true", 1), ""), (VARIABLES, "on = true")):
-        new = module_of({"main.tf": text, "terraform.tfvars": files})
-        edited = module.edited(new._files)
-        assert edited.changed_since(module) == {"var.on"}
-        assert edited.by_default.value("terraform_data.a").length == 1

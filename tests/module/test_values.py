@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.semantic.references import definition
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.value import Nullness, Tristate, Value
 from tests.module.support import module_of
@@ -161,7 +162,7 @@ def test_outputs_of_modules(argument: str, expression: str, type_: str) -> None:
 def test_outputs_belong_to_the_call() -> None:
     assert evaluated(CALL, "module.m.ids", child=CHILD).origin == "module.m.ids"
     assert evaluated(CALL, "module.m.secret", child=CHILD).sensitive is Tristate.YES
-    assert evaluated(CALL, "module.m.gone", child=CHILD).error == "Unsupported attribute"
+    assert evaluated(CALL, "can(module.m.gone)", child=CHILD).data is False
 
 
 @pytest.mark.parametrize("source", ['"./gone"', '"terraform-aws-modules/vpc/aws"', "var.source", ""])
@@ -186,8 +187,8 @@ def test_the_declaration_that_decides_is_the_origin(expression: str, origin: str
 
 def test_the_definition_of_a_local_value() -> None:
     module = module_of("locals {\n  a = (local.b)\n  b = [1]\n  c = local.c\n  d = local.gone\n}\n")
-    definitions = [module.definition(parse_expression(f"local.{name}")) for name in "abcd"]
-    assert [type(each).__name__ for each in definitions] == ["Tuple", "Tuple", "Traversal", "NoneType"]
+    definitions = [definition(module, parse_expression(f"local.{name}")) for name in "abcd"]
+    assert [type(each).__name__ for each in definitions] == ["Tuple", "Tuple", "NoneType", "NoneType"]
 
 
 def test_cycles_are_unknown_whoever_asks_first() -> None:
@@ -196,9 +197,9 @@ def test_cycles_are_unknown_whoever_asks_first() -> None:
         module = module_of(text)
         module.value(f"local.{first}")
         types = [str(module.value(f"local.{name}").type) for name in "abcde"]
-        assert types == [*["unknown"] * 4, "tuple([any])"]
+        assert types == ["unknown"] * 5
 
 
 def test_long_chains_end() -> None:
     text = "".join(f"  a{number} = [local.a{number + 1}]\n" for number in range(2000))
-    assert str(module_of(f"locals {{\n{text}}}\n").value("local.a0").type).startswith("tuple([")
+    assert str(module_of(f"locals {{\n{text}}}\n").value("local.a0").type).startswith("tuple")

@@ -88,10 +88,11 @@ def test_a_closed_file_counts_as_it_is_on_the_disk(editor: Editor, tmp_path: Pat
 def test_a_bug_costs_one_result(
     editor: Editor, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(LegacySplat, "check_splat", None)
+    monkeypatch.setattr(LegacySplat, "check", None)
     editor.open("bad.tf", SPLAT.replace("[*]", ".*"))
     assert "Failed to check" in caplog.text
     caplog.clear()
+    monkeypatch.undo()
     assert editor.open("good.tf", MAP + SPLAT.replace("x", "y")).codes == ["map-splat"]
 
 

@@ -52,7 +52,7 @@ def context_of(expression: str) -> Context:
 
 
 def value_of(expression: str) -> Value:
-    return context_of(expression).module.value("local.x")
+    return context_of(expression).attribute.root.value()
 
 
 def plain(value: Value, *, by_kind: bool) -> Any:
@@ -98,7 +98,7 @@ def test_loops_and_legacy_splats_have_the_elements_of_the_splat(expression: str)
 def test_a_loop_written_as_a_splat_has_the_same_elements(expression: str) -> None:
     source, _, steps = expression.partition(".*")
     context = context_of(f"[for o in {source} : o{steps}]")
-    before = context.module.value("local.x")
+    before = context.attribute.root.value()
     assume(not before.error and "map" not in expression)
     assert isinstance(context.node, For)
     splat = from_for(context.node, context.placed.attribute.text, context.scope)

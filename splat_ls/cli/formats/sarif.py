@@ -62,7 +62,7 @@ def _result(report: Report, folder: str) -> dict[str, Any]:
         "locations": [_location(report.region, folder)],
     }
     if report.origin:
-        message = _message(f"`{finding.origin}` is declared here")
+        message = _message(f"{finding.note} here")
         result["relatedLocations"] = [{**_location(report.origin, folder), "message": message}]
     if finding.fixes:
         result["fixes"] = [_fix(report, folder)]

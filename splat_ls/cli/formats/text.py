@@ -31,7 +31,7 @@ def full(reports: Sequence[Report]) -> Iterator[str]:
         for fix in finding.fixes[: 2 if must_choose else 1]:
             yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
         if report.origin:
-            yield f"{gutter} = note: `{finding.origin}` is declared at {report.origin}"
+            yield f"{gutter} = note: {finding.note} at {report.origin}"
         yield ""
 
 

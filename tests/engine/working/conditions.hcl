@@ -100,7 +100,7 @@ output "wrong_keys_in_texts" {
 }
 
 output "map_in_try" {
-  value = try(terraform_data.single.id, terraform_data.zone[*].id) # expected map-splat: it always fails, which `try` hides
+  value = try(terraform_data.single.id, terraform_data.zone[*].id)
 }
 
 output "empty_loop" {

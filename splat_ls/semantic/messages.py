@@ -1,0 +1,173 @@
+"""Describes failures in the user's terms. No message contains a value, only code and types."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.evaluate.conditional import INCONSISTENT
+from splat_ls.functions.signatures import signature
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.type_errors import Cause, ErrorSite
+from splat_ls.splat.site import Role
+from splat_ls.splat.text import equivalent_steps, one_line
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    For,
+    IndexStep,
+    ObjectItem,
+    TemplateFor,
+    Tuple,
+    Unary,
+    Variable,
+    has_splat,
+    key_name,
+)
+from splat_ls.value.convert import Fit, fit
+from splat_ls.value.failure import FailureKind
+from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
+from splat_ls.value.value import Tristate, Value
+
+_MAX_CODE: Final = 40
+_WRONG_VALUES: Final = {
+    "formatlist": "takes lists of the same length",
+    "index": "finds no such element",
+    "slice": "takes indexes within the list",
+    "zipmap": "takes one key for each value",
+}
+
+
+def as_code(text: str) -> str:
+    """Returns code as a part of a message, only its end if it's long."""
+    return f"`{text if len(text) <= _MAX_CODE else f'…{text[1 - _MAX_CODE :]}'}`"
+
+
+def describe(site: ErrorSite) -> str:
+    """Returns the cause of a failure in one short sentence."""
+    failure, node = site.failure, site.failure.node
+    if site.step:
+        return _of_step(site)
+    if failure.kind is FailureKind.TYPE:
+        return _of_type(site)
+    operand = as_code(site.context.one_line_of())
+    match failure.kind, node:
+        case FailureKind.EMPTY, Call(name=name) if failure.operand is node:
+            return f"All arguments of `{name}` are empty"
+        case FailureKind.EMPTY, _:
+            return f"{operand} is empty"
+        case FailureKind.NULL, _:
+            return f"{operand} is null" if not site.context.value().members else f"{operand} contains null"
+        case FailureKind.ELEMENT, _:
+            return f"{operand} has no such key"
+        case _, Call(name="one"):
+            return "`one` takes at most one element, but there are several"
+        case _, Call(name=name):
+            return f"`{name}` {_WRONG_VALUES.get(name, 'fails for this value')}"
+        case _, For():
+            return "Several elements have the same key"
+    return "The results have different types" if has_splat(node) else f"{operand} has no result"
+
+
+def a_kind(type_: Type) -> str:
+    """Returns the kind of a type with its article: `a list`, `an object`."""
+    noun = _noun(type_)
+    return f"an {noun}" if noun[0] == "o" else f"a {noun}"
+
+
+def _noun(type_: Type) -> str:
+    """People call a tuple a list, and an object with arbitrary keys a map."""
+    if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
+        return str(type_.kind.value)
+    nouns = {"list" if kind in SEQUENCES else "map" if kind in MAPS else kind.value for kind in type_.kinds}
+    return " or ".join(sorted(nouns)) or "value"
+
+
+def _of_step(site: ErrorSite) -> str:
+    failure, splat, (node, at) = site.failure, site.splat, site.position
+    text, kind = site.context.source_text, a_kind(failure.actual.type)
+    step = as_code(site.name or one_line(equivalent_steps(node, text, at, at + 1)))
+    before = (
+        equivalent_steps(node, text, splat.site.marker + 1, at) if splat else text[node.start : node.steps[at].start]
+    )
+    path = one_line(before).removeprefix(".")
+    subject = as_code(path) if path else "Each element"
+    if failure.kind is FailureKind.NULL:
+        return f"{subject if path else 'An element'} is null"
+    if site.cause is Cause.SPLAT_INDEX:
+        return f"{step} applies to each {as_code(path) if path else 'element'}, not to the list"
+    if failure.kind is FailureKind.TYPE:
+        return f"{subject} is {kind}, so it has no {step}"
+    if failure.actual.length == 0:
+        return f"{subject} is empty"
+    is_variable = at == 0 and isinstance(node.source, Variable)
+    if path and not is_variable:
+        return f"{subject} has no {step}"
+    is_mixed = splat and any(each.names != failure.actual.names for each in splat.source_value.members)
+    if splat and splat.role is not Role.LIST:
+        return f"{as_code(splat.source_text)} has no {step}"
+    return f"An element has no {step}" if is_mixed or not failure.is_uniform else f"The elements have no {step}"
+
+
+def _of_type(site: ErrorSite) -> str:
+    failure, context = site.failure, site.context
+    if failure.expected is None:
+        return f"The arguments of `{context.one_line_of().partition('(')[0]}` have different types"
+    expected, actual = _contrast(failure.expected, failure.actual)
+    if failure.summary == INCONSISTENT:
+        return (
+            f"One result is {actual}, the other {expected}"
+            if actual != expected
+            else "The results have different types"
+        )
+    if context.is_in_string:
+        return f"Can't insert {actual} into a string"
+    if isinstance(call := context.consumer, Call):
+        found = signature(call.name)
+        if found and not found.parameters and not call.expand:
+            expected = f"{_noun(failure.expected)}s"
+        if actual == expected or (failure.expected.element == UNTYPED and _noun(failure.actual.type) in expected):
+            return f"`{call.name}` takes elements of one type"
+    return f"{_taker(context)} {expected}, not {actual}"
+
+
+def _taker(context: Context) -> str:
+    """Returns the subject and the verb for the consumer of a node."""
+    node = context.outer.node
+    match context.consumer:
+        case Call(name=name) | Unary(operator=name) | Binary(operator=name):
+            return f"`{name}` takes"
+        case For(source=source) | TemplateFor(source=source) if source is node:
+            return "`for` takes"
+        case For(key=key) | ObjectItem(key=key) if key is node:
+            return "A key must be"
+        case ObjectItem() as item:
+            return f"{as_code(key_name(item) or context.one_line_of(item.key))} takes"
+        case Tuple():
+            return "This element must be"
+        case IndexStep():
+            return "The index must be"
+        case None if context.placed.blocks[-1].type == "output":
+            return "The output takes"
+        case None:
+            return f"{as_code(context.placed.attribute.name)} takes"
+    return "A condition must be"
+
+
+def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
+    """Returns the expected and the actual type, just deep enough to show the difference."""
+    wanted, given = a_kind(expected), a_kind(actual.type)
+    if not any(expected.kinds & each and actual.type.kinds & each for each in (SEQUENCES, MAPS)):
+        return wanted, given
+    members = zip(actual.names or range(len(actual.members) or 1), actual.members or (actual.each,), strict=True)
+    for key, member in members:
+        if fit(member, expected.member(key)) is not Fit.POSSIBLE:
+            inner = _contrast(expected.member(key), member)
+            if expected.attributes and actual.sensitive is not Tristate.YES:
+                return f"{wanted} with {inner[0]} as {as_code(str(key))}", f"{given} with {inner[1]}"
+            return f"{wanted} of {_plural(inner[0])}", f"{wanted if actual.is_map else given} of {_plural(inner[1])}"
+    return wanted, given
+
+
+def _plural(phrase: str) -> str:
+    _article, noun, *rest = phrase.split()
+    return " ".join([f"{noun}s", *rest])

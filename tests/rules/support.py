@@ -1,0 +1,24 @@
+"""Checks modules that are written as one text, in which `#- path` begins another file."""
+
+from __future__ import annotations
+
+import re
+
+from splat_ls.lint.checker import check_once
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.rules import RULES
+from splat_ls.syntax.tree import Tree
+from tests.module.support import module_of
+
+
+def files_of(text):
+    main, *others = re.split(r"^#- (.+)\n", text, flags=re.MULTILINE)
+    return {"main.tf": main, **dict(zip(others[::2], others[1::2], strict=True))}
+
+
+def findings_of(files, rule=None, path="main.tf"):
+    """Returns the findings of one file, each after its line, counted from 0. `rule` is turned on if it's off."""
+    module = module_of(files)
+    tree = module.files.get(path) or Tree.of(files[path])
+    settings = Settings({rule.code: Severity.INFORMATION} if rule and rule.severity is Severity.OFF else {})
+    return [(tree.document.line_at(each.span.start), each) for each in check_once(tree, module, settings, RULES)]
