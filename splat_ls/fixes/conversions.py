@@ -1,7 +1,8 @@
 """Converts between splats and `for` expressions without changing the value of the code around them.
 
 A splat of a list or set is a list, but a `for` is always a tuple. Where that shows, the conversion writes
-`tolist([for …])` or is refused. A source of unknown type is assumed to be a collection, and the fix's remark says so.
+`tolist([for …])` or `flatten(x[*].a)`, or is refused. A source of unknown type is assumed to be a collection, and
+the fix's remark says so.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
 from splat_ls.syntax.nodes import Call, For, IndexStep, Node, Traversal, Tuple, unwrap
 from splat_ls.syntax.parser import parse_expression
-from splat_ls.value.type import Kind
+from splat_ls.value.type import SCALARS, Kind
 from splat_ls.value.value import Nullness, Value
 
 
@@ -79,7 +80,8 @@ def convert_to_splat(context: Context) -> Fix | Refusal | None:
         return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
     changed = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
     if observer := find_observer(context, TypeChange(_depth(changed))):
-        return _type_shows(observer)
+        is_flat = context.value(node).each.type.kind in SCALARS
+        return rewrite(context, f"flatten({new})", "stays a tuple") if is_flat else _type_shows(observer)
     if all(source.is_sequence or source.is_map for source in sources):
         return rewrite(context, new)
     return rewrite(context, new, "if it's a map" if new.startswith("values(") else "if it's a list")

@@ -6,16 +6,17 @@ from tests.engine.hosts import FILES
 from tests.fixes.support import rewrites
 
 LOCAL = "locals {\n  x = %s\n}\n"
-LOOP = "[f$0or h in var.list : h.name]"
+LOOP = "[f$0or h in var.list : h.tags]"
 
 
 @pytest.mark.parametrize(
     ("expression", "expected"),
     [
-        (f"{LOOP}[0]", "(var.list[*].name)[0]"),
-        (f'contains({LOOP}, "a")', 'contains(var.list[*].name, "a")'),
-        (f"concat({LOOP}, [1])", "concat(var.list[*].name, [1])"),
-        (f"var.on ? {LOOP} : []", "var.on ? var.list[*].name : []"),
+        (f"{LOOP}[0]", "(var.list[*].tags)[0]"),
+        (f'contains({LOOP}, "a")', 'contains(var.list[*].tags, "a")'),
+        (f"concat({LOOP}, [1])", "concat(var.list[*].tags, [1])"),
+        (f"var.on ? {LOOP} : []", "var.on ? var.list[*].tags : []"),
+        ("[f$0or h in var.list : h.name] == []", "flatten(var.list[*].name) == []"),
         ("local.tuple[$0*].name == []", "[for o in local.tuple : o.name] == []"),
         ('var.list[$0*].name == tolist(["a"])', 'tolist([for o in var.list : o.name]) == tolist(["a"])'),
         ("local.tuple[$0*].nics[*].ip == var.any", "[for o in local.tuple : o.nics[*].ip] == var.any"),
@@ -55,7 +56,7 @@ def test_refused(expression: str, reason: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("block", "is_refused"),
+    ("block", "needs_tuple"),
     [
         ('module "m" {\n  source = "./m"\n  typed = %s\n}\n', False),
         ('module "m" {\n  source = "./m"\n  untyped = %s\n}\n', True),
@@ -65,10 +66,10 @@ def test_refused(expression: str, reason: str) -> None:
         ('resource "terraform_data" "a" {\n  for_each = toset(%s)\n  input = each.value == var.any\n}\n', False),
     ],
 )
-def test_readers_of_an_argument(block: str, is_refused: bool) -> None:
+def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
     child = 'variable "typed" { type = list(string) }\nvariable "untyped" {}\nlocals { a = var.typed == var.untyped }\n'
-    converted, refused = rewrites(block % LOOP, {**FILES, "m/main.tf": child})
-    assert (bool(converted), bool(refused)) == (not is_refused, is_refused)
+    converted, _ = rewrites(block % "[f$0or h in var.list : h.name]", {**FILES, "m/main.tf": child})
+    assert converted == [block % ("flatten(var.list[*].name)" if needs_tuple else "var.list[*].name")]
 
 
 def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
