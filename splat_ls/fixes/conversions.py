@@ -50,7 +50,8 @@ def convert_to_for(context: Context) -> Fix | Refusal | None:
             return Refusal(reason, replace_node(context, new) if is_mistake else None)
         if source.data is not None and splat.role is not Role.SINGLE:
             is_bare = splat.role is Role.UNKNOWN and not splat.site.each_steps
-            if is_bare or _may_be_untyped_null(source) or _try_tells_apart(context, source):
+            is_optional = isinstance(call := unwrap(splat.site.source), Call) and call.name == "one"
+            if is_bare or is_optional or _may_be_untyped_null(source) or _try_tells_apart(context, source):
                 return Refusal(f"{name} may not be a list, and only a splat makes it one")
     if enclosing_try(context) and _only_splat_fails(context, context.node):
         return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")

@@ -44,6 +44,7 @@ def test_converted(expression: str, expected: str) -> None:
         ("var.list[$0*].name == var.one.ips", "`==`"),
         ("toset(var.list[$0*].name) == var.one.zones", "`==`"),
         ("var.map[$0*].name", "is a map"),
+        ("one(toset(var.list[*].port[*]))[$0*]", "may not be a list"),
         ("var.any[$0*]", "may not be a list"),
         ("can([f$0or h in var.any : h.name])", "may not be a list"),
         ("[f$0or h in var.list : h.disk[*].size]", "A splat would fail"),
