@@ -24,14 +24,15 @@ def is_unknown_by_default(attribute: AttributeContext) -> bool:
 def find_unknown_expansion(attribute: AttributeContext) -> tuple[str, Repetition] | None:
     """Returns the block in a called module whose `count`, `for_each` or `enabled` this argument makes unknown."""
     call, name = called_name(attribute.placed), attribute.placed.attribute.name
-    if call is None or attribute.inference.value.computed_within is Tristate.NO or attribute.inference.failures:
-        return None
-    child = attribute.module.child(call)
+    child = attribute.module.child(call) if call else None
     if (
-        child is None
-        or name not in _deciding_arguments(child)
-        or attribute.by_default.root.guard.reach is not Tristate.YES
+        not call
+        or not child
+        or attribute.inference.value.computed_within is Tristate.NO
+        or attribute.inference.failures
     ):
+        return None
+    if name not in _deciding_arguments(child) or attribute.by_default.root.guard.reach is not Tristate.YES:
         return None
     defaults = attribute.module.by_default
     return _compare(child, defaults.called(call), defaults.called(call, unknown=name), name)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 
 from splat_ls.lint.checker import check_attribute, is_trivial
@@ -17,5 +19,5 @@ from tests.rules.support import files_of
 def test_trivial_attributes_have_no_findings(rule: Rule) -> None:
     module = module_of(files_of(rule.examples))
     for section in module.files["main.tf"].sections:
-        for placed in filter(is_trivial, section.attributes()):
+        for placed in filter(partial(is_trivial, module), section.attributes()):
             assert check_attribute(AttributeContext(module, placed), RULES, Settings()) == []
