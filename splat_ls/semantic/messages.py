@@ -25,8 +25,9 @@ from splat_ls.syntax.nodes import (
 )
 from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import FailureKind
+from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
-from splat_ls.value.value import Tristate, Value
+from splat_ls.value.value import Value
 
 _MAX_CODE: Final = 40
 _WRONG_VALUES: Final = {
@@ -112,7 +113,9 @@ def _of_type(site: ErrorSite) -> str:
     failure, context = site.failure, site.context
     if failure.expected is None:
         return f"The arguments of `{context.one_line_of().partition('(')[0]}` have different types"
-    expected, actual = _contrast(failure.expected, failure.actual)
+    expected, actual = _contrast(
+        failure.expected, failure.actual, from_tfvars=context.module.by_default is context.module
+    )
     if failure.summary == INCONSISTENT:
         return (
             f"One result is {actual}, the other {expected}"
@@ -153,7 +156,7 @@ def _taker(context: Context) -> str:
     return "A condition must be"
 
 
-def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
+def _contrast(expected: Type, actual: Value, *, from_tfvars: bool) -> tuple[str, str]:
     """Returns the expected and the actual type, just deep enough to show the difference."""
     wanted, given = a_kind(expected), a_kind(actual.type)
     if not any(expected.kinds & each and actual.type.kinds & each for each in (SEQUENCES, MAPS)):
@@ -161,8 +164,8 @@ def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
     members = zip(actual.names or range(len(actual.members) or 1), actual.members or (actual.each,), strict=True)
     for key, member in members:
         if fit(member, expected.member(key)) is not Fit.POSSIBLE:
-            inner = _contrast(expected.member(key), member)
-            if expected.attributes and actual.sensitive is not Tristate.YES:
+            inner = _contrast(expected.member(key), actual.inherited(member), from_tfvars=from_tfvars)
+            if expected.attributes and may_show(actual, Detail.KEYS, from_tfvars=from_tfvars):
                 return f"{wanted} with {inner[0]} as {as_code(str(key))}", f"{given} with {inner[1]}"
             return f"{wanted} of {_plural(inner[0])}", f"{wanted if actual.is_map else given} of {_plural(inner[1])}"
     return wanted, given
