@@ -11,6 +11,10 @@ import { colors, hcl } from "./hcl";
 
 const SHOWN_FINDINGS = 100;
 
+/** The paragraphs of a hover other than its sentence, which may be missing. */
+const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
+const RESULT = /^(?:(?<label>By default): )?(`+)(?!`)( ?)(?<equals>= )?(?<text>(?:(?!\2).)*)\3\2$/;
+
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
 const explained = StateField.define({
@@ -86,10 +90,11 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   if (!hover) {
     return {};
   }
-  const [sentence, ...parts] = (hover.contents as MarkupContent).value.split("\n\n");
-  const code = parts.map((part) => /^(`{3,})terraform\n(.*)\n\1$/.exec(part)?.[2]).find(Boolean);
+  const parts = (hover.contents as MarkupContent).value.split("\n\n");
+  const sentence = parts.find((part) => !CODE_BLOCK.test(part) && !RESULT.test(part));
+  const code = parts.map((part) => CODE_BLOCK.exec(part)?.[2]).find(Boolean);
   const results = parts.flatMap((part) => {
-    const found = /^(?:(?<label>[\w ]+): )?(`+)( ?)(?<equals>= )?(?<text>[^\n]*)\3\2$/.exec(part)?.groups;
+    const found = RESULT.exec(part)?.groups;
     return found ? [{ label: found.label ?? (found.equals ? "Value" : "Type"), text: found.text! }] : [];
   });
   const { start, end } = hover.range!;
@@ -139,7 +144,7 @@ function* explanation({ sentence = "", code, results = [] }: Meaning, view: Edit
     yield element("pre", "", colored(text));
   }
   if (code !== undefined && (isSame ? !isWrong : fixes.length === 0)) {
-    yield element("h2", "", isSame ? "The same as" : "Probably meant");
+    yield element("h2", "", sentence.endsWith("Probably meant:") ? "Probably meant" : "The same as");
     yield same ? buttons(view, [same]) : element("pre", "", colored(code));
   }
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
