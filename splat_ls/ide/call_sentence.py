@@ -1,45 +1,48 @@
-"""Says in words what a function around a splat gives: `one`, `flatten` and `values`."""
+"""Says in words what a function around a splat gives: `one`, `join`, `flatten` and `values`."""
 
 from __future__ import annotations
 
-from typing import Final
-
-from splat_ls.ide.wording import elements
+from splat_ls.fixes.mismatch import has_at_most_one
+from splat_ls.ide.wording import code, elements
 from splat_ls.semantic.context import Context, splats
 from splat_ls.splat.site import Role
-from splat_ls.syntax.nodes import Call, Expression, For, Traversal, unwrap
-from splat_ls.value.type import MAPS, SCALARS
-from splat_ls.value.value import Value
-
-_ONE: Final = {0: "Null: there are no elements", 1: "The only element"}
+from splat_ls.syntax.nodes import Call, Expression, For, Traversal, literal_text, unwrap
 
 
-def call_sentence(context: Context) -> str | None:
-    """Returns what a function gives, None if it has nothing to do with a splat or a `for`."""
-    call = context.node
-    if not isinstance(call, Call) or len(call.arguments) != 1:
+def call_sentence(context: Context, call: Call) -> str | None:
+    """Returns what a function gives if it doesn't fail, None if it has nothing to do with a splat or a `for`."""
+    if len(call.arguments) != (2 if call.name == "join" else 1):
         return None
-    argument = unwrap(call.arguments[0])
+    argument = unwrap(call.arguments[-1])
     if not (_is_list_maker(context, argument) or _is_source(context)):
         return None
-    value = context.value(argument)
-    if call.name == "one" and value.is_sequence and value.length is not None:
-        return _ONE.get(value.length, f"Fails: there are {value.length} elements")
-    if context.value(call).error:
-        return None
+    value, found = context.value(argument), splats(context.inside(argument))
+    is_optional = bool(found) and not found[0].site.rest and has_at_most_one(found[0])
+    is_optional |= isinstance(argument, For) and elements(context, argument.source).is_switch
+    count = elements(context, argument).count
     match call.name:
+        case "one" | "join" if count == 1:
+            return "The only element"
+        case "one" if count == 0:
+            return "Null: there are no elements"
         case "one":
-            return "The only element, or null" + (
-                "" if _is_switch(context, argument) else ". Fails if there are several"
+            return "The only element, or null" + ("" if is_optional else ". Fails if there are several")
+        case "join" if is_optional:
+            return "The only element, or an empty string if there's none"
+        case "join":
+            separator = (
+                "nothing" if literal_text(call.arguments[0]) == "" else code(context.one_line_of(call.arguments[0]))
             )
+            return f"All elements in one string, with {separator} between them"
+        case "flatten" if value.each.is_single or value.each.is_map:
+            return "The list itself: there are no lists in it"
         case "flatten":
-            return _flatten(value)
+            return "One list with the elements of all inner lists"
         case "values" if value.instances:
             return "All instances, in the order of their keys"
         case "values":
             return "The values of the map, in the order of its keys"
-        case _:
-            return None
+    return None
 
 
 def _is_list_maker(context: Context, argument: Expression) -> bool:
@@ -57,18 +60,3 @@ def _is_source(context: Context) -> bool:
             return source is context.outer.node
         case _:
             return False
-
-
-def _is_switch(context: Context, argument: Expression) -> bool:
-    """Returns whether there's one element or none."""
-    if isinstance(argument, For):
-        return elements(context, argument.source).is_switch
-    first = splats(context.inside(argument))[0]
-    return first.role is Role.SINGLE or elements(context, first.site.source).is_switch
-
-
-def _flatten(value: Value) -> str:
-    kinds = value.each.type.kinds
-    if kinds and kinds <= SCALARS | MAPS:
-        return "The list itself: there are no lists in it"
-    return "One list with the elements of all inner lists"

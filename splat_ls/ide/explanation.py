@@ -4,114 +4,166 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import astuple, dataclass, replace
 from typing import Final
 
+from splat_ls.evaluate.inference import UNEXPECTED_TYPE, Expectation, infer
+from splat_ls.evaluate.loops import body_scope
+from splat_ls.fixes.replace import replace_node
 from splat_ls.ide.call_sentence import call_sentence
-from splat_ls.ide.failure import general_failure, map_failure, splat_failure
-from splat_ls.ide.loop_sentence import loop_sentence
-from splat_ls.ide.splat_sentence import splat_sentence
+from splat_ls.ide.loop_sentence import loop_sentence, variable_sentence
+from splat_ls.ide.splat_sentence import own_source, splat_sentence
 from splat_ls.ide.wording import code
-from splat_ls.rules.single_value_splat import kind_of_single
+from splat_ls.lint.settings import Severity
+from splat_ls.lint.validate_fix import valid_fixes
+from splat_ls.lint.violations import Reported, violations
+from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, Splat, splats
-from splat_ls.semantic.idioms import is_idiom
+from splat_ls.semantic.messages import describe
+from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import one_line
 from splat_ls.splat.to_for import to_for
-from splat_ls.syntax.nodes import Call, For, Traversal
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, TemplateFor, Traversal
 from splat_ls.syntax.parser import parse_expression
-from splat_ls.text.markup import visible
-from splat_ls.value.shown import shown, shown_type
+from splat_ls.text.markup import code_span, visible
+from splat_ls.value.guard import UNGUARDED
+from splat_ls.value.shown import public_type, shown, shown_type
 from splat_ls.value.type import Kind, Type
-from splat_ls.value.value import Nullness, Value
+from splat_ls.value.value import Nullness, Tristate
 
 _WIDTH: Final = 80
+_WHOLE_MAP: Final = "A list with the whole map in it"
+_MISREADINGS: Final = frozenset({"invalid-splat", "map-splat", "single-value-splat"})
+"""The rules about a splat or `for` that doesn't do what it seems to, even if its inference has no failure."""
 _VAGUE: Final = re.compile(r"(\w+\()*(any|object)\)*")
-_ADDRESSES: Final = frozenset({"depends_on", "ignore_changes", "replace_triggered_by"})
-"""Arguments that take references, where a splat is never allowed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
     """What there is to say about an expression.
 
-    `sentence` has code in backticks. If it ends in a colon, `equivalent` isn't the same but what it announces, such as
-    what was probably meant. `value` is there if the module determines it, or else `type`, if that's known.
+    `sentence` has code in backticks, and may be empty. If it ends in a colon, it announces `equivalent`, such as a fix.
+    `value` is there if the module determines it, or else `type`, and the `default` with defaults and tfvars.
     """
 
     sentence: str
     equivalent: str | None = None
     value: str | None = None
     type: str | None = None
-
-    @property
-    def is_equivalent(self) -> bool:
-        return not self.sentence.endswith(":")
+    default: str | None = None
+    is_mistake: bool = False
 
 
 def explain(context: Context) -> Explanation | None:
-    """Returns what there is to say about a node, None if it's neither a splat or `for`, nor a function around one."""
-    node = context.node
-    if isinstance(node, Traversal) and (found := splats(context)):
-        return _explain_splat(context, found)
-    if isinstance(node, For):
-        return _explain_loop(context, node)
-    sentence = call_sentence(context) if isinstance(node, Call) else None
-    return _with_result(sentence, None, context.value(node)) if sentence else None
+    """Returns a node's mistake, or else its meaning. None unless it's a splat, a `for` or a function around one."""
+    said = meaning(context)
+    if said is None:
+        return None
+    found, sites = violations(context.attribute, RULES), failures_in(context)
+    for each in found:
+        violation, node = each.violation, each.violation.context.unwrapped.node
+        site = next((site for site in sites if site.context.node is node), None)
+        if violation.message.startswith("Fails"):  # Only with some values, which the message names.
+            if isinstance(violation.subject, Splat) and node is context.node:
+                said = replace(said, sentence=f"{said.sentence}. {_escaped(context, violation.message)}")
+        elif isinstance(violation.subject, ErrorSite):
+            if violation.subject in sites:
+                return _explain_mistake(context, each, found, violation.subject)
+        elif each.is_mistake and (site or (node is context.node and each.rule.code in _MISREADINGS)):
+            return _explain_mistake(context, each, found, site)
+    # The author has allowed for this failure, or its cause is reported elsewhere.
+    if site := next((each for each in sites if _decides(each, context)), None):
+        return Explanation(_escaped(context, describe(site)), is_mistake=True)
+    return said if any(astuple(said)) else None
 
 
-def _explain_splat(context: Context, found: Sequence[Splat]) -> Explanation:
-    node, value = found[0].site.traversal, context.value(context.node)
-    if context.placed.attribute.name in _ADDRESSES:
-        sentence = f"Fails: {code(context.placed.attribute.name)} takes no splats. Probably meant:"
-        return Explanation(sentence, found[0].source_text)
-    equivalent = visible(one_line(to_for(node, context.source_text, context.scope)))
-    if wrong := next((each for each in found if each.role is Role.MAP), None):
-        if is_idiom(wrong) and not (wrong.site.each_steps or wrong.source_value.instances):
-            return _with_result(*_wrapped(wrong), value)
-        return Explanation(map_failure(wrong), equivalent)
-    if failure := splat_failure(found):
-        sentence, meant = failure
-        return Explanation(sentence, meant or equivalent if sentence.endswith(":") else None)
-    return _with_result(splat_sentence(found), equivalent, value)
+def meaning(context: Context) -> Explanation | None:
+    """Returns what a splat, a `for` or a function around one gives if it doesn't fail."""
+    match node := context.node:
+        case Traversal() if found := splats(context):
+            if wrapped := next((each for each in found if each.role is Role.MAP), None):
+                if wrapped.site.each_steps or wrapped.site.rest or wrapped.site.outer:
+                    return Explanation(f"{code(own_source(wrapped))} is a map, not a list")
+                return _with_result(context, *_wrapped(wrapped))
+            return _with_result(context, splat_sentence(found), to_for(node, context.source_text, context.scope))
+        case For():
+            splat = from_for(node, context.source_text, context.scope)
+            written = parse_expression(splat) if splat else None
+            # A splat is stricter about types.
+            differs = is_over_one_value(node, context.scope) or (written and context.value(written).error)
+            return _with_result(context, loop_sentence(context, node), None if differs else splat)
+        case Call() if sentence := call_sentence(context, node):
+            return _with_result(context, sentence, None)
+    return None
+
+
+def explain_variable(context: Context, loop: For | TemplateFor, name: str) -> Explanation:
+    value = body_scope(loop, context.value(loop.source), context.scope).bound[name]
+    type_ = shown_type(public_type(value), _WIDTH) if value.type.kinds else None
+    return Explanation(variable_sentence(context, loop, name), type=type_)
+
+
+def failures_in(context: Context) -> list[ErrorSite]:
+    """Returns the failures of a node and its parts, but not those of its use."""
+    node, failures = context.node, context.attribute.inference.failures
+    if context.guard.reach is Tristate.NO and isinstance(node, Expression):  # The inference omits them there.
+        failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
+    inner = (each for each in failures if node.start <= each.node.start and each.node.end <= node.end)
+    return [ErrorSite(context.attribute, each) for each in inner if each.summary != UNEXPECTED_TYPE]
+
+
+def _decides(site: ErrorSite, context: Context) -> bool:
+    """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
+    between = context.attribute.context_of(site.failure.node).parents[len(context.parents) :]
+    return bool(context.value().error) or not any(
+        isinstance(each, Conditional) or (isinstance(each, Call) and each.name in ("try", "can")) for each in between
+    )
+
+
+def _explain_mistake(
+    context: Context, mistake: Reported, found: Sequence[Reported], site: ErrorSite | None
+) -> Explanation:
+    """Returns the message of a violation, and its best valid fix. `site` is the failure that it's about."""
+    violation = mistake.violation
+    sentence, splat = _escaped(context, violation.message), violation.subject
+    fails = mistake.is_mistake and _decides(site, context) if site else mistake.severity is Severity.ERROR
+    if isinstance(splat, Splat) and splat.role is Role.MAP:
+        source = splat.source_value
+        kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
+        sentence = f"{code(own_source(splat))} is {kind}{'' if fails else ', not a list'}"
+        sentence = sentence if splat.site.each_steps or fails else _WHOLE_MAP
+        loop = replace_node(splat.context, to_for(splat.site.traversal, context.source_text, splat.context.scope))
+        violation = replace(violation, fixes=[loop, *violation.fixes])
+    if fails:
+        sentence = f"Fails: {sentence[0].lower()}{sentence[1:]}"
+    if mistake.rule.code == "legacy-splat-index" and isinstance(context.node, Traversal):
+        same = visible(one_line(to_for(context.node, context.source_text, context.scope)))
+        return Explanation(f"{sentence}, like this:", same, is_mistake=True)
+    if fixes := valid_fixes(context.attribute, violation, found, RULES):
+        return Explanation(f"{sentence}. Probably meant:", visible(fixes[0].replacement), is_mistake=True)
+    return Explanation(sentence, is_mistake=True)
+
+
+def _escaped(context: Context, message: str) -> str:
+    """Returns a message as Markdown. A backtick in the code that it quotes would end the quote."""
+    return code_span(message) if "`" in context.text else visible(message)
 
 
 def _wrapped(splat: Splat) -> tuple[str, str]:
     """Returns the sentence and the equivalent for a map that's made a list on purpose."""
     source = splat.source_text
     if splat.source_value.null is Nullness.NEVER:
-        return "A list with the whole map in it", f"[{source}]"
-    return "A list with the whole map in it, or an empty list if it's null", f"{source} == null ? [] : [{source}]"
+        return _WHOLE_MAP, f"[{source}]"
+    return f"{_WHOLE_MAP}, or an empty list if it's null", f"{source} == null ? [] : [{source}]"
 
 
-def _explain_loop(context: Context, loop: For) -> Explanation:
-    value, splat = context.value(loop), from_for(loop, context.source_text, context.scope)
-    equivalent = visible(one_line(splat)) if splat else None
-    if is_over_one_value(loop, context.scope):
-        source = context.one_line_of(loop.source)
-        kind = kind_of_single(context.module, context.value(loop.source), source)
-        fails = "Fails: " if value.error else ""
-        return Explanation(f"{fails}{code(source)} is a single {kind}. Probably meant:", equivalent)
-    if context.value(loop.source).data is None:
-        return Explanation(f"Fails: {code(context.one_line_of(loop.source))} is null")
-    if value.error:
-        return Explanation(general_failure(value.error))
-    written = parse_expression(splat) if splat else None
-    if written and context.value(written).error:
-        equivalent = None  # A splat is stricter about types.
-    explanation = _with_result(loop_sentence(context), equivalent, value)
-    if loop.braces and not explanation.value:  # An object to the evaluator, but a map to people.
-        return replace(explanation, type=_shown_type(Type(Kind.MAP, value.each.type)))
-    return explanation
-
-
-def _with_result(sentence: str, equivalent: str | None, value: Value) -> Explanation:
-    known = shown(value, _WIDTH)
-    return Explanation(sentence, equivalent, known, None if known else _shown_type(value.type))
-
-
-def _shown_type(type_: Type) -> str | None:
-    """Returns a type, None if it says next to nothing."""
-    written = shown_type(type_, _WIDTH)
-    return None if _VAGUE.fullmatch(written) else written
+def _with_result(context: Context, sentence: str, equivalent: str | None) -> Explanation:
+    value, equivalent = context.value(), equivalent and visible(one_line(equivalent))
+    if known := shown(value, _WIDTH):
+        return Explanation(sentence, equivalent, known)
+    is_map = isinstance(context.node, For) and context.node.braces  # An object to the evaluator, but a map to people.
+    type_ = shown_type(Type(Kind.MAP, public_type(value.each)) if is_map else public_type(value), _WIDTH)
+    default = shown(context.by_default.value(), _WIDTH)
+    return Explanation(sentence, equivalent, None, None if _VAGUE.fullmatch(type_) else type_, default)

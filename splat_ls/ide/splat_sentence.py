@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.ide.wording import capitalized, code, elements, of_path, ordinal
-from splat_ls.rules.single_value_splat import kind_of_single
 from splat_ls.semantic.context import Splat
-from splat_ls.semantic.null_guards import may_splat_null
+from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps
-from splat_ls.syntax.nodes import FullSplatStep, IndexStep, Keyword, LegacyIndexStep, LegacySplatStep, Number, Step
+from splat_ls.syntax.nodes import FullSplatStep, Keyword, LegacySplatStep
+from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Nullness
 
@@ -21,9 +21,10 @@ _UNCHANGED: Final = "the list itself: without an attribute, `[*]` changes nothin
 def splat_sentence(found: Sequence[Splat]) -> str:
     """Returns what the splats of a traversal give together if they don't fail, and none is one of a map."""
     first = found[0]
-    if first.source_value.data is None:
+    if first.source_value.data is None and may_show(first.source_value, Detail.VALUE):
+        state = "disabled" if whole_block(first.context, first.site.source) else "null"
         is_literal = isinstance(first.site.source, Keyword)
-        return "An empty list" if is_literal else f"An empty list: {code(first.source_text)} is null"
+        return "An empty list" if is_literal else f"An empty list: {code(first.source_text)} is {state}"
     if first.role is Role.SINGLE:
         sentence = _of_single(first)
     elif first.site.rest:
@@ -32,13 +33,10 @@ def splat_sentence(found: Sequence[Splat]) -> str:
         sentence = _bare(first)
     else:
         sentence = _of_each(first, found[1:])
-    nullable = next((each for each in found if may_splat_null(each)), None)
-    if nullable:
-        sentence += f". Fails when {code(_source(nullable))} is null"
     return capitalized(sentence)
 
 
-def _source(splat: Splat) -> str:
+def own_source(splat: Splat) -> str:
     """Returns the code left of the star; of a splat in a splat, from where the element comes in."""
     if splat.site.outer is None:
         return splat.source_text
@@ -52,16 +50,17 @@ def _steps(splat: Splat, start: int, end: int | None = None) -> str:
 def _of_single(splat: Splat) -> str:
     """Returns the sentence for one value, or none."""
     site, source = splat.site, code(splat.source_text)
-    kind = kind_of_single(splat.context.module, splat.source_value, splat.source_text)
+    block = whole_block(splat.context, site.source)
+    kind = block.noun if block else "value"
     may_be_null = splat.source_value.null is not Nullness.NEVER
     path = _steps(splat, site.marker + 1, site.each_end)
+    inner = f"{of_path(path)} {source}" if path else source
     if site.rest:
-        inner = f"{of_path(path)} {source}" if path else source
-        return f"{inner}, which is a single {kind}" + (". Fails if it's null" if may_be_null else "")
+        return f"{inner}, which is a single {kind}"
     if not may_be_null:
         return f"a list with one element: {source} is a single {kind}"
-    if path:
-        return f"a list with {of_path(path)} {source}, or an empty list if that's null"
+    if path or block:
+        return f"a list with {inner}, or an empty list if that's {'disabled' if block else 'null'}"
     return "a list with the value in it, or an empty list if it's null"
 
 
@@ -84,21 +83,10 @@ def _of_whole_list(splat: Splat) -> str:
     if isinstance(step, FullSplatStep | LegacySplatStep):
         return f"{of_path(path + _steps(splat, site.each_end + 1))} {each.each}" + _if_list(splat)
     path += _steps(splat, site.each_end + 1)
-    number = _number(step)
-    word = None if number is None else ordinal(number)
+    word = ordinal(number_of(step))
     whose = f"the {word} {each.name}" if word else f"one {each.name}"
     index = code(_steps(splat, site.each_end, site.each_end + 1))
     return f"{of_path(path) + ' ' if path else ''}{whose}: {index} applies to the whole list"
-
-
-def _number(step: Step) -> int | None:
-    match step:
-        case IndexStep(key=Number(text=text)) if text.isdecimal():
-            return int(text)
-        case LegacyIndexStep(number=number):
-            return number
-        case _:
-            return None
 
 
 def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
@@ -112,10 +100,11 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
     is_nested = bool(inner) and all(other.site.each_end == len(site.traversal.steps) for other in inner)
     if is_nested:
         return _nested(inner, path, each.each) + _if_list(splat)
-    number = _number(site.each_steps[0]) if len(site.each_steps) == 1 else None
-    word = None if number is None else ordinal(number)
+    word = ordinal(number_of(site.each_steps[0])) if len(site.each_steps) == 1 else None
     if word and splat.source_value.each.is_sequence:
         return f"the {word} element of each inner list"
+    if each.count == 1:
+        return f"a list with {of_path(path)} the only {each.name}"
     if each.is_switch:
         return f"a list with {of_path(path)} the {each.name}, or an empty list if there's none"
     return f"{of_path(path)} {each.each}" + _if_list(splat)
@@ -124,7 +113,7 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
 def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
     """Returns the sentence for splats in a splat. `path` is what's read from each element, `each` are the elements."""
     splat = inner[0]
-    source, reads = _source(splat), _steps(splat, splat.site.marker + 1)
+    source, reads = own_source(splat), _steps(splat, splat.site.marker + 1)
     if len(inner) > 1 or splat.role is Role.UNKNOWN:
         return f"a list of lists{' of lists' * (len(inner) - 1)}: {of_path(path)} {each}"
     if splat.role is Role.LIST:

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from typing import Final
 
 from splat_ls.fixes.fix import shortened
-from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.references import definition
+from splat_ls.semantic.instance_keys import is_switch
+from splat_ls.semantic.references import whole_block
 from splat_ls.splat.text import one_line
-from splat_ls.syntax.nodes import Call, Conditional, Expression, Number, unwrap
+from splat_ls.syntax.nodes import Call, Expression, unwrap
 from splat_ls.text.markup import code_span
-from splat_ls.value.value import Tristate
+from splat_ls.value.shown import Detail, may_show
 
 _MAX_CODE: Final = 40
 _ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
@@ -42,9 +42,9 @@ class Elements:
 
     @property
     def each(self) -> str:
-        if self.count is None:
+        if self.count in (None, 1):
             return f"each {self.name}"
-        return f"the only {self.name}" if self.count == 1 else f"each of the {self.count} {self.name}s"
+        return f"each of the {self.count} {self.name}s"
 
 
 def elements(context: Context, source: Expression) -> Elements:
@@ -52,24 +52,10 @@ def elements(context: Context, source: Expression) -> Elements:
     value, source = context.value(source), unwrap(source)
     if isinstance(source, Call) and source.name == "values" and len(source.arguments) == 1:
         value, source = context.value(source.arguments[0]), source.arguments[0]
-    block = context.module.declaration(value.origin) if value.origin else None
-    if block and (block.repetition is not Repetition.COUNT or block.address != _address(context, source)):
-        block = None
-    count = value.length if value.is_complete and value.sensitive is not Tristate.YES else None
-    is_switch = block is not None and _is_switch(definition(context.module, block.expression("count")))
-    return Elements("instance" if block or value.instances else "element", count, is_switch)
-
-
-def _address(context: Context, reference: Expression) -> str:
-    """Returns the address that a reference would have if it's one of a whole block."""
-    return context.one_line_of(reference).removeprefix("resource.")
-
-
-def _is_switch(count: Expression | None) -> bool:
-    """Returns whether `count` is `… ? 1 : 0`."""
-    if not isinstance(count, Conditional):
-        return False
-    return all(isinstance(arm, Number) and arm.text in ("0", "1") for arm in (unwrap(count.yes), unwrap(count.no)))
+    block = whole_block(context, source)
+    count = value.length if value.is_complete and may_show(value, Detail.KEYS) else None
+    name = "instance" if block or value.instances else "element"
+    return Elements(name, count, block is not None and is_switch(context.module, block))
 
 
 def of_path(path: str) -> str:
@@ -78,9 +64,9 @@ def of_path(path: str) -> str:
     return f"the {code(name[1] or name[2])} of" if name else f"{code(path.removeprefix('.'))} of"
 
 
-def ordinal(index: int) -> str | None:
+def ordinal(index: int | None) -> str | None:
     """Returns the word for the element at an index, None if people would use a number."""
-    return _ORDINALS[index] if 0 <= index < len(_ORDINALS) else None
+    return _ORDINALS[index] if index is not None and 0 <= index < len(_ORDINALS) else None
 
 
 def capitalized(sentence: str) -> str:

@@ -9,6 +9,7 @@ import pytest
 from splat_ls.ide.hover import hover
 from splat_ls.syntax.tree import Tree
 from tests.module.support import module_of
+from tests.server.editor import Editor
 
 DECLARATIONS = """
 variable "on" { type = bool }
@@ -47,6 +48,12 @@ resource "terraform_data" "switch" { count = var.on ? 1 : 0 }
 resource "terraform_data" "none" { count = 0 }
 resource "terraform_data" "keyed" { for_each = { a = 1, b = 2 } }
 resource "terraform_data" "single" {}
+resource "terraform_data" "only" { count = 1 }
+resource "terraform_data" "enabled" {
+  lifecycle { enabled = var.on }
+}
+resource "aws_instance" "web" { count = 2 }
+variable "sizes" { default = [{ gb = 20 }, { gb = 40 }] }
 module "remote" { source = "example/remote/test" }
 
 locals {
@@ -72,7 +79,7 @@ values(terraform_data.keyed)[*].id       # The `id` of each of the 2 instances
 local.pair[*].id                         # The `id` of each of the 2 elements
 local.pair[*]["id"]                      # The `id` of each of the 2 elements
 local.pair[*]                            # The list itself: without an attribute, `[*]` changes nothing
-local.holes[*].id                        # Fails: element `[1]` has no `id`
+local.holes[*].id                        # Fails: an element has no `id`
 local.ports[*].port                      # Fails: `local.ports` is an object. Probably meant:
 local.null_[*].id                        # An empty list: `local.null_` is null
 var.hosts[*].nics[0].ip                  # `nics[0].ip` of each element
@@ -84,10 +91,10 @@ var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probabl
 var.hosts[*].nope                        # Fails: the elements have no `nope`
 var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
 var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
-var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, like this:
+var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element, like this:
 var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
-local.pair.*.id[2]                       # Fails: there are only 2 elements
+local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`
 var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
 var.site[*]                              # A list with the value in it, or an empty list if it's null
 var.site[*].index                        # A list with the `index` of `var.site`, or an empty list if that's null
@@ -101,8 +108,8 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 
 [for o in var.hosts : o.name]            # The `name` of each element
 [for host in var.hosts : host.name]      # The `name` of each host
-[for host in var.hosts : upper(host.name)]                    # A string for each host
-[for host in var.hosts : host.name if host.gpu != null]       # The `name` of each host that meets the condition
+[for host in var.hosts : upper(host.name)]                    # `upper(host.name)` for each host
+[for host in var.hosts : host.name if host.gpu != null]       # The `name` of each host, if `host.gpu != null`
 [for host in var.hosts : host.name if var.on]                 # The `name` of each host. Empty if `var.on` is false
 [for host in var.hosts : [for nic in host.nics : nic.ip]]     # A list of lists: one for each host
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
@@ -111,15 +118,30 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 { for host in var.hosts : host.name => host.nics... }    # A map of lists: the `nics` of each host, grouped by `name`
 { for k, o in terraform_data.keyed : k => o.id }              # A map: the `id` of each of the 2 instances, by key
 { for i, zone in var.zones : i => zone }                      # A map: each zone, by position
-{ for name in var.names : name => upper(name) }               # A map from each name to a string
+{ for name in var.names : name => upper(name) }               # A map from each name to `upper(name)`
 
 [for k, v in var.users : k]              # The key of each element
 { for name, user in var.users : name => user.mail }           # A map: the `mail` of each user, by name
-{ for k, v in var.users : k => v if var.on }                  # The map itself. Empty if `var.on` is false
-{ for k, v in var.users : k => v if v.mail != "" }            # The elements that meet the condition, with their keys
+{ for k, v in var.users : k => v if var.on }                  # A map: each element, by key. Empty if `var.on` is false
+{ for k, v in var.users : k => v if v.mail != "" }            # A map: each element, by key, if `v.mail != ""`
+{ for i, zone in var.zones : zone => i } # A map from each zone to its position
+[for host in var.hosts : { a = host.name, b = 1 }]            # An object with `a` and `b` for each host
+[for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`. Probably meant:
+[for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae`. Probably meant:
+[for o in local.holes : try(o.id, "")]   # `try(o.id, "")` for each of the 2 elements
 
+terraform_data.only[*].id                # A list with the `id` of the only instance
+terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
+aws_instance.web[*].privat_ip            # Fails: the elements have no `privat_ip`. Probably meant:
+aws_instance.web[*].added_next_year      # `added_next_year` isn't among the known attributes
+var.hosts[*].nics.ip                     # Fails: `nics` is a list, so it has no `ip`. Probably meant:
+try(local.holes[*].id, [])               # An element has no `id`
+false ? var.hosts[*].nmae : []           # The elements have no `nmae`
+
+join("", terraform_data.switch[*].id)    # The only element, or an empty string if there's none
+join("", terraform_data.web[*].id)       # All elements in one string, with nothing between them
 one(terraform_data.switch[*].id)         # The only element, or null
-one(terraform_data.web[*].id)            # Fails: there are 3 elements
+one(terraform_data.web[*].id)            # Fails: `one` takes at most one element, but there are several
 one(terraform_data.none[*].id)           # Null: there are no elements
 one(terraform_data.some[*].id)           # The only element, or null. Fails if there are several
 flatten(var.hosts[*].nics)               # One list with the elements of all inner lists
@@ -130,16 +152,21 @@ values(var.users)[*].mail                # The values of the map, in the order o
 LINES = [re.split(r"\s+# ", line) for line in SENTENCES.splitlines() if line]
 
 
-def said(expression: str, at: int) -> str | None:
+def explained(expression, at):
     text = f'{DECLARATIONS}\noutput "x" {{\n  value = {expression}\n}}\n'
     found = hover(Tree.of(text), module_of(text), text.rindex(expression) + at)
-    return found.explanation.sentence if found else None
+    return found and found.explanation
+
+
+def said(expression, at):
+    found = explained(expression, at)
+    return found and found.sentence
 
 
 @pytest.mark.parametrize(("expression", "sentence"), LINES)
 def test_sentences(expression: str, sentence: str) -> None:
     is_about_function = sentence.startswith(
-        ("The only", "Null", "Fails: there are 3", "One list", "The list itself: there", "All inst", "The values")
+        ("The only", "Null", "Fails: `one`", "One list", "The list itself: there", "All ", "The values")
     )
     star = re.search(r"\.\*|\[\*", expression)
     assert (
@@ -152,3 +179,49 @@ def test_sentences(expression: str, sentence: str) -> None:
 )
 def test_nothing_to_say(expression: str) -> None:
     assert [said(expression, at) for at in range(len(expression))] == [None] * len(expression)
+
+
+@pytest.mark.parametrize(
+    ("expression", "meant"),
+    [
+        ("[for o in terraform_data.enabled : o.id]", "terraform_data.enabled[*].id"),
+        ("aws_instance.web[*].privat_ip", "aws_instance.web[*].private_ip"),
+        ("terraform_data.keyed[*].id", "[for o in terraform_data.keyed : o.id]"),
+        ("terraform_data.keyed[*].nope", None),
+    ],
+)
+def test_probably_meant_is_a_valid_fix(expression, meant):
+    assert explained(expression, 1).equivalent == meant
+
+
+@pytest.mark.parametrize(
+    ("marked", "expected"),
+    [
+        ("[for $0z in var.zones : z]", ("Each element of `var.zones`", "string")),
+        ("[for i, z in var.zones : $0i]", ("The position of each element of `var.zones`", "number")),
+        ("[for u in var.users : $0u.mail]", ("Each element of `var.users`", "object({ mail = string })")),
+        ("[for x in var.grid : [for x in $0x : x]]", ("Each element of `var.grid`", "list(string)")),
+        ("[for x in var.grid : [for x in x : $0x]]", ("Each element of `x`", "string")),
+        ('"%{ for $0k, u in var.users }${k}%{ endfor }"', ("The key of each element of `var.users`", "string")),
+        ("[for z in var.zones : { $0z = 1 }]", None),
+    ],
+)
+def test_loop_variables(marked, expected):
+    found = explained(marked.replace("$0", ""), marked.index("$0"))
+    assert (found and (found.sentence, found.type)) == expected
+
+
+def test_no_sentence_that_only_repeats_the_type():
+    found = explained('[for z in var.zones : format("a text that is too long to quote: %s", z)]', 1)
+    assert (found.sentence, found.type) == ("", "list(string)")
+
+
+@pytest.mark.parametrize(("tfvars", "value"), [("", "[20, 40]"), ("sizes = [{ gb = 8 }]", "[8]")])
+def test_value_by_default(tmp_path, tfvars, value):
+    (tmp_path / "terraform.tfvars").write_text(tfvars)
+    file = Editor(tmp_path).open("main.tf", DECLARATIONS + "locals { x = var.sizes[*].gb }")
+    assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\nBy default: `{value}`")
+
+
+def test_code_in_a_message_stays_text():
+    assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: `` The elements have no `a`![x](y)`b` ``"
