@@ -1,0 +1,124 @@
+"""Plants a marker in each kind of secret, and searches each kind of output for it."""
+
+import json
+import logging
+import re
+import shlex
+
+import pytest
+
+from tests.cli.conftest import CommandLine
+from tests.server.editor import Editor
+
+MARKER = "hunter2"
+DATA = '{ hunter2 = { hunter2 = "hunter2" } }'
+JSON = {MARKER: {MARKER: MARKER}}
+
+
+def variable(*arguments):
+    return 'variable "s" {\n' + "\n".join(arguments) + "\n}\nlocals { s = var.s }\n"
+
+
+def local(value):
+    return {"source.tf": f"locals {{\n  s = {value}\n}}\n"}
+
+
+def output(mark):
+    return {
+        "source.tf": 'module "m" { source = "./m" }\nlocals { s = module.m.s }\n',
+        "m/main.tf": f'output "s" {{\n  value = {DATA}\n  {mark} = true\n}}\n',
+    }
+
+
+SENSITIVE = {
+    "default": {"source.tf": variable("sensitive = true", f"default = {DATA}")},
+    "quoted": {"source.tf": variable('sensitive = "true"', "type = map(any)"), "terraform.tfvars": f"s = {DATA}"},
+    "ephemeral": {"source.tf": variable("ephemeral = true"), "terraform.tfvars": f"s = {DATA}"},
+    "override": {"source.tf": variable(f"default = {DATA}"), "override.tf": variable("sensitive = true")},
+    "json": {**local("var.s"), "a.tf.json": json.dumps({"variable": {"s": {"sensitive": True, "default": JSON}}})},
+    "function": local(f"sensitive({DATA})"),
+    "key": local('{ for x in [sensitive("hunter2")] : x => { (x) = x } }'),
+    "zipmap": local('zipmap([sensitive("hunter2")], [{ a = "b" }])'),
+    "one of several": local(f"[sensitive({DATA}), {{}}][var.number]"),
+    "output": output("sensitive"),
+    "ephemeral output": output("ephemeral"),
+}
+TFVARS = {
+    "tfvars": {"source.tf": variable(), "terraform.tfvars": f's = {DATA}\nword = "hunter2"'},
+    "json": {"source.tf": variable(), "a.auto.tfvars.json": json.dumps({"s": JSON, "word": MARKER})},
+}
+
+BLOCKS = """
+variable "number" { type = number }
+variable "word" {}
+resource "terraform_data" "keyed" { for_each = local.s }
+resource "terraform_data" "listed" { for_each = values(local.s) }
+resource "terraform_data" "off" { count = var.word == "" ? 1 : 0 }
+resource "terraform_data" "copy" { input = local.s }
+"""
+USES = [
+    "local.s",
+    "local.s[*]",
+    "keys(local.s).*",
+    "values(local.s)[*].hunter3",
+    "[local.s, {}][*].a",
+    "tolist([local.s])[*].a",
+    "(true ? [] : [local.s])[*].a",
+    "(true ? [] : [local.s])[*]",
+    "[for k, v in local.s : [k][*]]",
+    "[for k, v in local.s : v.hunter3]",
+    "[for k, v in local.s : [for o in [{ (k) = v }] : o.a]]",
+    "[for o in flatten([[local.s]]) : o.a]",
+    "[for o in merge([local.s]...) : o.a]",
+    'join(",", [for k, v in local.s : upper(k)])',
+    "true ? { for k, v in local.s : k => [v] } : { for k, v in local.s : k => 1 }",
+    "terraform_data.keyed[0].id",
+    "{ for k, o in terraform_data.keyed : k => 1 }",
+    "terraform_data.off[0].id",
+    "terraform_data.copy[*].output.a",
+]
+MAIN = BLOCKS + "".join(f"locals {{\n  use_{number} = {use}\n}}\n" for number, use in enumerate(USES))
+FORMATS = ("full", "concise", "json", "sarif", "github", "gitlab")
+
+
+@pytest.fixture
+def leaks(tmp_path, monkeypatch, caplog):
+    """Returns a function that finds the outputs with the marker, by their kind."""
+    monkeypatch.chdir(tmp_path)
+    caplog.set_level(logging.DEBUG, "splat_ls")
+
+    def search(files):
+        found = [*outputs(CommandLine(tmp_path), files), ("log", caplog.text)]
+        assert "Traceback" not in caplog.text
+        return {kind: text for kind, text in found if MARKER in str(text).lower()}
+
+    return search
+
+
+def outputs(splat_ls, files):
+    splat_ls.write({**files, "main.tf": MAIN})
+    yield from ((each, splat_ls(f"check main.tf --format {each}")) for each in FORMATS)
+    splat_ls("check main.tf --baseline baseline.json --update-baseline")
+    yield "baseline", splat_ls.read("baseline.json")
+    yield "patch", splat_ls("fix main.tf --diff --unsafe")
+    yield from (("explain", (use, splat_ls(f"explain {shlex.quote(use)}"))) for use in USES)
+    file = Editor(splat_ls.folder).open("main.tf", MAIN)
+    yield "diagnostics", file.findings
+    for word in re.finditer(r"(?<=[.\[])\w|for |\*|join|\b[kvo]\b", MAIN):
+        yield "hover", file.ask("hover", word.start())
+        yield "completion", file.ask("completion", word.start())
+        yield "actions", file.actions(word.start())
+
+
+@pytest.mark.parametrize("source", SENSITIVE)
+def test_nothing_shows_a_sensitive_value_or_its_keys(leaks, source):
+    assert leaks(SENSITIVE[source]) == {}
+
+
+@pytest.mark.parametrize("source", TFVARS)
+def test_only_hovers_and_explain_show_tfvars(leaks, source):
+    assert leaks(TFVARS[source]).keys() == {"hover", "explain"}
+
+
+def test_the_search_finds_an_unmarked_value(leaks):
+    assert leaks(local(DATA)).keys() >= {*FORMATS, "patch", "explain", "diagnostics", "hover", "completion", "actions"}
