@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Final
 
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix
@@ -35,9 +34,8 @@ class Refusal:
 
     reason: str
     repair: Fix | None = None
-
-
-LOSES_COMMENT: Final = Refusal("A comment would be lost")
+    is_only_comment: bool = False
+    """Whether the conversion would be plain and exact without a comment in the way."""
 
 
 def convert_to_for(context: Context) -> Fix | Refusal | None:
@@ -101,7 +99,7 @@ def convert_to_legacy(context: Context) -> Fix | Refusal | None:
 def rewrite(context: Context, new: str, remark: str = "") -> Fix | Refusal:
     """Replaces a node by an expression with the same value."""
     if not keeps_comments(context.placed.text_of(context.node), new):
-        return LOSES_COMMENT
+        return Refusal("A comment would be lost", is_only_comment=not remark)
     return replace_node(context, new, remark=remark) or Refusal("The result wouldn't parse")
 
 

@@ -23,6 +23,7 @@ from splat_ls.syntax.nodes import (
     has_splat,
     key_name,
 )
+from splat_ls.text.markup import code_span
 from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
@@ -40,7 +41,7 @@ _WRONG_VALUES: Final = {
 
 def as_code(text: str) -> str:
     """Returns code as a part of a message, only its end if it's long."""
-    return f"`{text if len(text) <= _MAX_CODE else f'…{text[1 - _MAX_CODE :]}'}`"
+    return code_span(text if len(text) <= _MAX_CODE else f"…{text[1 - _MAX_CODE :]}")
 
 
 def describe(site: ErrorSite) -> str:
@@ -112,7 +113,7 @@ def _of_step(site: ErrorSite) -> str:
 def _of_type(site: ErrorSite) -> str:
     failure, context = site.failure, site.context
     if failure.expected is None:
-        return f"The arguments of `{context.one_line_of().partition('(')[0]}` have different types"
+        return f"The arguments of `{context.text.partition('(')[0].strip()}` have different types"
     expected, actual = _contrast(
         failure.expected, failure.actual, from_tfvars=context.module.by_default is context.module
     )
@@ -125,6 +126,8 @@ def _of_type(site: ErrorSite) -> str:
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
     if isinstance(call := context.consumer, Call):
+        if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
+            return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
         found = signature(call.name)
         if found and not found.parameters and not call.expand:
             expected = f"{_noun(failure.expected)}s"
@@ -137,6 +140,8 @@ def _taker(context: Context) -> str:
     """Returns the subject and the verb for the consumer of a node."""
     node = context.outer.node
     match context.consumer:
+        case Call(name="lookup", arguments=(_, _, default)) if default is node:
+            return "The default of `lookup` must be"
         case Call(name=name) | Unary(operator=name) | Binary(operator=name):
             return f"`{name}` takes"
         case For(source=source) | TemplateFor(source=source) if source is node:
