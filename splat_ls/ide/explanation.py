@@ -27,7 +27,7 @@ from splat_ls.splat.text import one_line
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, TemplateFor, Traversal
 from splat_ls.syntax.parser import parse_expression
-from splat_ls.text.markup import code_span, visible
+from splat_ls.text.markup import visible
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.shown import public_type, shown, shown_type
 from splat_ls.value.type import Kind, Type
@@ -67,7 +67,7 @@ def explain(context: Context) -> Explanation | None:
         site = next((site for site in sites if site.context.node is node), None)
         if violation.message.startswith("Fails"):  # Only with some values, which the message names.
             if isinstance(violation.subject, Splat) and node is context.node:
-                said = replace(said, sentence=f"{said.sentence}. {_escaped(context, violation.message)}")
+                said = replace(said, sentence=f"{said.sentence}. {violation.message}")
         elif isinstance(violation.subject, ErrorSite):
             if violation.subject in sites:
                 return _explain_mistake(context, each, found, violation.subject)
@@ -75,7 +75,7 @@ def explain(context: Context) -> Explanation | None:
             return _explain_mistake(context, each, found, site)
     # The author has allowed for this failure, or its cause is reported elsewhere.
     if site := next((each for each in sites if _decides(each, context)), None):
-        return Explanation(_escaped(context, describe(site)), is_mistake=True)
+        return Explanation(describe(site), is_mistake=True)
     return said if any(astuple(said)) else None
 
 
@@ -127,7 +127,7 @@ def _explain_mistake(
 ) -> Explanation:
     """Returns the message of a violation, and its best valid fix. `site` is the failure that it's about."""
     violation = mistake.violation
-    sentence, splat = _escaped(context, violation.message), violation.subject
+    sentence, splat = violation.message, violation.subject
     fails = mistake.is_mistake and _decides(site, context) if site else mistake.severity is Severity.ERROR
     if isinstance(splat, Splat) and splat.role is Role.MAP:
         source = splat.source_value
@@ -144,11 +144,6 @@ def _explain_mistake(
     if fixes := valid_fixes(context.attribute, violation, found, RULES):
         return Explanation(f"{sentence}. Probably meant:", visible(fixes[0].replacement), is_mistake=True)
     return Explanation(sentence, is_mistake=True)
-
-
-def _escaped(context: Context, message: str) -> str:
-    """Returns a message as Markdown. A backtick in the code that it quotes would end the quote."""
-    return code_span(message) if "`" in context.text else visible(message)
 
 
 def _wrapped(splat: Splat) -> tuple[str, str]:

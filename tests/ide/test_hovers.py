@@ -224,4 +224,4 @@ def test_value_by_default(tmp_path, tfvars, value):
 
 
 def test_code_in_a_message_stays_text():
-    assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: `` The elements have no `a`![x](y)`b` ``"
+    assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: the elements have no ``a`![x](y)`b``"
