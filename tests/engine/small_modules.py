@@ -10,7 +10,7 @@ A file holds several modules. A line `### …` starts each of them and names it,
     #- network/main.tf
     …
 
-If only one engine accepts a module, its name ends in `(terraform only)` or `(tofu only)`.
+If a module is for one engine, its name ends in `(terraform only)` or `(tofu only)`.
 
 A warning that's right although the module plans is announced at the end of its line, with the reason:
 
@@ -54,7 +54,7 @@ class SmallModule:
 
     @property
     def has_tests(self) -> bool:
-        return any(path.endswith(".tftest.hcl") for path in self.texts)
+        return any(path.endswith((".tftest.hcl", ".tofutest.hcl")) for path in self.texts)
 
     def __str__(self) -> str:
         return f"{self.source.stem}: {self.title}"

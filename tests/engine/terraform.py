@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 from collections import defaultdict
 from collections.abc import Mapping
@@ -34,15 +35,19 @@ def failing_plans(root: Path, names: list[str]) -> dict[str, list[Problem]]:
     """Plans the modules in folders of `root` and returns the problems of those that fail, by name.
 
     They are planned as children of one module. Some mistakes hide those of other modules, so modules that fail
-    are taken out until the rest succeeds.
+    are taken out until the rest succeeds. A module that has to be a root module is planned by itself.
     """
     found: dict[str, list[Problem]] = {}
-    while left := [name for name in names if name not in found]:
+    alone = [name for name in names if _is_root_only(root / name)]
+    for name in alone:
+        found |= _problems(plan_errors(root / name), f"{name}/")
+    while left := [name for name in names if name not in found and name not in alone]:
         calls = [f'module "m{i}" {{\n  source = "./{name}"\n}}\n' for i, name in enumerate(left)]
         (root / "main.tf").write_text("".join(calls), "utf-8")
         new = _problems(plan_errors(root))
         if not new:
             break
+        assert new.keys() & set(left), new  # Otherwise no module is taken out, and this never ends.
         found |= new
     return found
 
@@ -68,6 +73,11 @@ def failing_tests(folder: Path) -> str:
     return done.stdout + done.stderr if done.returncode else ""
 
 
+def _is_root_only(folder: Path) -> bool:
+    texts = (path.read_text("utf-8") for path in folder.glob("*.tf"))
+    return any(folder.glob("*.tfvars")) or any(re.search(r"^(import|provider) ", text, re.MULTILINE) for text in texts)
+
+
 def _run(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
         [binary() or "terraform", *arguments],
@@ -87,11 +97,11 @@ def _errors(done: subprocess.CompletedProcess[str]) -> list[dict]:
     return errors
 
 
-def _problems(errors: list[dict]) -> dict[str, list[Problem]]:
-    """Groups errors by the first folder of their paths."""
+def _problems(errors: list[dict], prefix: str = "") -> dict[str, list[Problem]]:
+    """Groups errors by the first folder of their paths, after putting `prefix` before each."""
     found: dict[str, list[Problem]] = defaultdict(list)
     for error in errors:
-        name, _, path = error["range"]["filename"].partition("/")
+        name, _, path = (prefix + error["range"]["filename"]).partition("/")
         line, code = error["range"]["start"]["line"], error["snippet"]["code"].strip()
         found[name].append(Problem(path, line, code, f"{error['summary']}: {error['detail']}"))
     return found

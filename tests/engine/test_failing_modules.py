@@ -1,4 +1,4 @@
-"""Modules that `terraform plan` refuses, rebuilt after public reports. Comments say what's found and what helps:
+"""Modules that `terraform plan` refuses. Comments say what's found and what helps:
 
 - `# becomes CODE`: what `fix --unsafe` makes of the value. If there's nothing else, the module plans afterwards.
 - `# reported`: the author has to decide.
@@ -17,6 +17,7 @@ from click.testing import CliRunner
 from splat_ls.cli.app import cli
 from tests.engine.small_modules import read_modules
 from tests.engine.terraform import failing_plans, write
+from tests.support.engine import binary
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "failing"))}
 """The modules by the names of the folders that they're written to."""
@@ -61,10 +62,11 @@ def test_findings(name: str, answers: tuple[Path, dict[str, str]]) -> None:
 def test_plans(tmp_path: Path, answers: tuple[Path, dict[str, str]]) -> None:
     for name, module in MODULES.items():
         write(tmp_path / name, module.texts)
-    assert MODULES.keys() - failing_plans(tmp_path, list(MODULES)).keys() == set()
-    left = {str(MODULES[name]) for name in failing_plans(answers[0], list(MODULES))}
+    names = [name for name, module in MODULES.items() if module.runs_on(binary())]
+    assert set(names) - failing_plans(tmp_path, names).keys() == set()
+    left = {str(MODULES[name]) for name in failing_plans(answers[0], names)}
     assert left == {
         str(module)
-        for module in MODULES.values()
+        for module in map(MODULES.get, names)
         if any(re.search(r" # (reported|silent: .+)$", text, re.MULTILINE) for text in module.texts.values())
     }

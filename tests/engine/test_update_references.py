@@ -1,0 +1,109 @@
+"""After `count` becomes `for_each` or `enabled`, "Update all references" restores the values that a module had."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from splat_ls.ide.code_actions import actions
+from splat_ls.text.span import Span, apply_edits
+from tests.engine.terraform import failing_plans, outputs, write
+from tests.module.support import module_of
+from tests.rules.support import findings_of
+from tests.support.engine import binary
+
+MAIN = """resource "terraform_data" "x" {
+  %s
+}
+variable "zones" { default = ["c", "a", "b"] }
+variable "on" { default = true }
+"""
+COUNTED = "count = length(var.zones)\n  input = var.zones[count.index]"
+KEYED = "for_each = toset(var.zones)\n  input = each.key"
+SWITCHED = 'count = var.on ? 1 : 0\n  input = "a"'
+ENABLED = 'input = "a"\n  lifecycle { enabled = var.on }'
+BEFORE = {KEYED: COUNTED, ENABLED: SWITCHED}
+
+# `X` stands for the block. Every module has these readers, and an output with one of the values below.
+READERS = """locals { all = X }
+resource "terraform_data" "twin" {
+  count = length(X)
+  input = X[count.index].input
+}
+output "inputs" { value = [X[*].input, terraform_data.twin[*].input] }
+"""
+VALUES = {
+    KEYED: [
+        "zipmap(var.zones, X[*].input)",
+        "[X[0].input, try(X[1].input, null), X[length(X) - 1].input]",
+        "[X.*.input, X.*.input[1], X.0.input]",
+        '"In ${join(", ", slice(X[*].input, 0, 2))}"',
+        "jsonencode(X[*].input)",
+        "[local.all[*].input, local.all[0].input]",
+        "[for i, zone in var.zones : X[i].input]",
+        "[for o in X : o.input]",
+        "element(X, 0).input",
+    ],
+    ENABLED: [
+        '[try(X[0].input, "none"), can(X[0].id), can(X[0])]',
+        'length(X) > 0 ? "in-${X[0].input}" : "none"',
+        'var.on ? X[0].input : "none"',
+        'var.on && X.0.input == "a"',
+        "[[for o in X : o.input], { for i, o in X : i => o.input }]",
+        '"%{for o in X}${o.input}%{endfor}"',
+        '[try(one(X).input, "none"), concat(X, [])[*].input]',
+        '[length(local.all), try(local.all[0].input, "none")]',
+        "length(flatten([X]))",
+        "X == []",
+        "(var.on ? X : [])[*].input",
+    ],
+}
+CASES = [(block, value) for block, values in VALUES.items() for value in values]
+
+
+def files_with(block, value):
+    readers = f'{READERS}output "value" {{ value = {value} }}\n'
+    return {"main.tf": MAIN % block, "readers.tf": readers.replace("X", "terraform_data.x")}
+
+
+def update(files):
+    """Applies the action on the block's header, and returns its title and the new files."""
+    module = module_of(files)
+    (action,) = actions("main.tf", module.files["main.tf"], module, [], Span(0, 0))
+    return action.title, {path: apply_edits(text, action.edits.get(path, ())) for path, text in files.items()}
+
+
+@pytest.mark.parametrize(("block", "value"), CASES, ids=[value for _, value in CASES])
+def test_no_finding_is_left(block, value):
+    title, files = update(files_with(block, value))
+    assert title.startswith("Update all ")
+    assert [each.message for _, each in findings_of(files, path="readers.tf")] == []
+
+
+def test_choice_is_left_to_the_author():
+    title, files = update(files_with(KEYED, "jsonencode({ Resource = X.id })"))
+    assert title == "Update 2 of 3 references to `terraform_data.x`"
+    assert [each.code for _, each in findings_of(files, path="readers.tf")] == ["wrong-instance-key"]
+
+
+def test_exported_block_stays_a_list():
+    assert "{ value = terraform_data.x[*] }" in update(files_with(ENABLED, "X"))[1]["readers.tf"]
+
+
+@pytest.mark.engine
+def test_values_are_kept(tmp_path):
+    """Compares the outputs before and after, with the switch on and off. Only OpenTofu has `enabled`."""
+    cases = {i: case for i, case in enumerate(CASES) if case[0] != ENABLED or Path(binary()).stem == "tofu"}
+    for i, (block, value) in cases.items():
+        write(tmp_path / f"old{i}", files_with(BEFORE[block], value))
+        write(tmp_path / f"new{i}", update(files_with(block, value))[1])
+    failing = failing_plans(tmp_path, [f"new{i}" for i in cases])
+    root = ""
+    for name in sorted({f"{age}{i}" for age in ("old", "new") for i in cases} - failing.keys()):
+        root += f'module "{name}" {{\n  source = "./{name}"\n  count = 2\n  on = count.index == 0\n}}\n'
+        root += f'output "{name}" {{ value = module.{name} }}\n'
+    write(tmp_path, {"main.tf": root})
+    found = outputs(tmp_path)
+    changed = [value for i, (_, value) in cases.items() if found.get(f"new{i}") != found[f"old{i}"]]
+    assert not changed, "\n".join(changed)

@@ -1,0 +1,110 @@
+"""Findings and fixes that a plan of `terraform_data` can't judge: provider tables, actions, tfvars and intent."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.rules.support import files_of, findings_of
+
+TABLES = """data "aws_route_tables" "all" {}
+resource "terraform_data" "route" { for_each = data.aws_route_tables.all.ids }
+resource "aws_instance" "web" { count = 2 }
+output "ips" { value = aws_instance.web[*].privat_ip }
+"""
+REQUIRED = 'terraform {\n  required_providers {\n    aws = { version = "~> %s" }\n  }\n}\n'
+LOCKED = '#- .terraform.lock.hcl\nprovider "registry.terraform.io/hashicorp/aws" {\n  version = "%s.0"\n}\n'
+BLOCKS = """variable "on" { default = false }
+variable "zones" { default = ["b", "a"] }
+resource "aws_eip" "opt" { count = var.on ? 1 : 0 }
+resource "aws_eip" "web" { count = 2 }
+resource "aws_eip" "zone" { for_each = toset(var.zones) }
+resource "aws_eip" "keyed" { for_each = { for zone in var.zones : zone => zone } }
+resource "aws_eip" "switched" { for_each = !var.on ? toset(var.zones) : [] }
+"""
+MODE = """variable "mode" {
+  validation {
+    condition     = %s
+    error_message = "Use a or b."
+  }
+}
+resource "terraform_data" "b" { count = var.mode == "b" ? 1 : 0 }
+output "id" { value = var.mode == "a" ? "" : terraform_data.b[0].id }
+#- terraform.tfvars
+mode = "fill this in before the first run"
+"""
+
+
+def check(text):
+    return [finding for _, finding in findings_of(files_of(text))]
+
+
+def codes(text):
+    return [finding.code for finding in check(text)]
+
+
+@pytest.mark.parametrize("pin", [REQUIRED, LOCKED], ids=["constraint", "lock file"])
+def test_table_only_applies_to_its_major_version(pin):
+    assert codes(TABLES + pin % "6.0") == ["for-each-list", "unknown-attribute"]
+    assert codes(TABLES + pin % "3.0") == []
+
+
+def test_list_is_not_taken_for_a_set():
+    """The attribute is a list in version 7.33 of the provider."""
+    (finding,) = check("""resource "google_cloud_security_compliance_framework" "a" {}
+output "mode" { value = google_cloud_security_compliance_framework.a.supported_enforcement_modes.0 }
+""")
+    assert finding.code == "legacy-index"
+    assert not (finding.safe_fix and "one(" in finding.safe_fix.replacement)
+
+
+@pytest.mark.parametrize(
+    ("block", "expected"),
+    [
+        ('action "aws_lambda_invoke" "a" { for_each = aws_eip.web[*].domain }', ["for-each-list"]),
+        ('action "aws_lambda_invoke" "a" {\n config { payload = aws_eip.opt[0].id }\n}', ["fails-by-default"]),
+        ('action "aws_lambda_invoke" "a" {\n count = 0\n config { payload = aws_eip.opt[0].id }\n}', []),
+        ('resource "aws_eip" "a" { count = length(assumelistlength(aws_eip.web[*].id, 2)) }', []),
+        ('output "a" { value = "id-${aws_eip.zone[*].id}" }', ["map-splat"]),
+        ('output "a" { value = join(",", [\n aws_eip.web[*].id, # shared\n "a",\n]) }', ["bracketed-splat"]),
+    ],
+    ids=["action for_each", "action", "action count", "unmodelled function", "one cause", "comment in brackets"],
+)
+def test_codes(block, expected):
+    assert codes(f"{BLOCKS}{block}\n") == expected
+
+
+def test_arn_that_is_an_argument_is_known():
+    assert not check("""resource "aws_lakeformation_resource" "bucket" {
+  count = 2
+  arn   = "arn:aws:s3:::bucket-${count.index}"
+}
+resource "terraform_data" "grant" { for_each = toset(aws_lakeformation_resource.bucket[*].arn) }
+""")
+
+
+@pytest.mark.parametrize("condition", ['contains(["a", "b"], var.mode)', 'can(regex("^(a|b)$", var.mode))'])
+def test_placeholder_in_tfvars_is_no_default(condition):
+    assert codes(MODE % condition) == []
+
+
+def test_message_names_the_tfvars_file():
+    (finding,) = check(MODE % 'var.mode != ""')
+    assert finding.message == "Fails with the value of `var.mode` in terraform.tfvars"
+
+
+UNWANTED = {
+    "still falls back": ('output "a" { value = try(abspath(aws_eip.zone[*].id), null) }', "values("),
+    "null in a resource": ('resource "aws_nat_gateway" "a" { allocation_id = aws_eip.opt[0].id }', "one("),
+    "map in a remote module": ('module "a" {\n source = "a/b/c"\n id = aws_eip.zone.id\n}', "aws_eip"),
+    "keys by position": ('resource "aws_eip" "a" { for_each = toset(values(aws_eip.zone)[*].id) }', "for i,"),
+    "order of a for": ('output "a" { value = zipmap(var.zones, aws_eip.keyed[*].id) }', "values("),
+    "order of a conditional": ('output "a" { value = zipmap(var.zones, aws_eip.switched[*].id) }', "values("),
+    "merge into a list": ('output "a" { value = merge(aws_eip.web[*].tags, { a = "b" }) }', "[for"),
+    "swapped arguments": ('output "a" { value = contains("a", aws_eip.web[*].id) }', '["a"]'),
+}
+
+
+@pytest.mark.parametrize(("block", "unwanted"), UNWANTED.values(), ids=UNWANTED)
+def test_unsafe_fix_keeps_the_intent(block, unwanted):
+    (finding,) = check(f"{BLOCKS}{block}\n")
+    assert finding.best_fix is None or unwanted not in finding.best_fix.replacement
