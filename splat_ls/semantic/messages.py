@@ -24,7 +24,7 @@ from splat_ls.syntax.nodes import (
     key_name,
 )
 from splat_ls.text.markup import code_span
-from splat_ls.value.convert import Fit, fit
+from splat_ls.value.convert import Fit, fit, missing_attribute
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
@@ -166,6 +166,8 @@ def _contrast(expected: Type, actual: Value, *, from_tfvars: bool) -> tuple[str,
     wanted, given = a_kind(expected), a_kind(actual.type)
     if not any(expected.kinds & each and actual.type.kinds & each for each in (SEQUENCES, MAPS)):
         return wanted, given
+    if name := missing_attribute(actual, expected):
+        return f"{wanted} with {as_code(name)}", f"{given} without it"
     members = zip(actual.names or range(len(actual.members) or 1), actual.members or (actual.each,), strict=True)
     for key, member in members:
         if fit(member, expected.member(key)) is not Fit.POSSIBLE:

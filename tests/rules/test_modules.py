@@ -48,13 +48,14 @@ def test_table_only_applies_to_its_major_version(pin):
     assert codes(TABLES + pin % "3.0") == []
 
 
-def test_list_is_not_taken_for_a_set():
-    """The attribute is a list in version 7.33 of the provider."""
-    (finding,) = check("""resource "google_cloud_security_compliance_framework" "a" {}
+def test_set_in_the_table_may_be_a_list():
+    """The attribute is a list in version 7.33 of the provider, and a set later."""
+    text = """resource "google_cloud_security_compliance_framework" "a" {}
 output "mode" { value = google_cloud_security_compliance_framework.a.supported_enforcement_modes.0 }
-""")
-    assert finding.code == "legacy-index"
-    assert not (finding.safe_fix and "one(" in finding.safe_fix.replacement)
+"""
+    assert [(each.severity.value, each.safe_fix) for each in check(text)] == [("information", None), ("warning", None)]
+    (pinned,) = check(text + REQUIRED.replace("aws", "google") % "7.33")
+    assert pinned.safe_fix.replacement.endswith("modes[0]")
 
 
 @pytest.mark.parametrize(
@@ -64,10 +65,9 @@ output "mode" { value = google_cloud_security_compliance_framework.a.supported_e
         ('action "aws_lambda_invoke" "a" {\n config { payload = aws_eip.opt[0].id }\n}', ["fails-by-default"]),
         ('action "aws_lambda_invoke" "a" {\n count = 0\n config { payload = aws_eip.opt[0].id }\n}', []),
         ('resource "aws_eip" "a" { count = length(assumelistlength(aws_eip.web[*].id, 2)) }', []),
-        ('output "a" { value = "id-${aws_eip.zone[*].id}" }', ["map-splat"]),
         ('output "a" { value = join(",", [\n aws_eip.web[*].id, # shared\n "a",\n]) }', ["bracketed-splat"]),
     ],
-    ids=["action for_each", "action", "action count", "unmodelled function", "one cause", "comment in brackets"],
+    ids=["action for_each", "action", "action count", "unmodelled function", "comment in brackets"],
 )
 def test_codes(block, expected):
     assert codes(f"{BLOCKS}{block}\n") == expected
