@@ -34,6 +34,8 @@ def find_unknown_expansion(attribute: AttributeContext) -> tuple[str, Repetition
         return None
     if name not in _deciding_arguments(child) or attribute.by_default.root.guard.reach is not Tristate.YES:
         return None
+    if attribute.by_default.inference.value.computed_within is Tristate.NO:
+        return None
     defaults = attribute.module.by_default
     return _compare(child, defaults.called(call), defaults.called(call, unknown=name), name)
 
