@@ -1,1 +1,1 @@
-"""What an editor offers at the cursor: code actions, hovers and completions."""
+"""Editor features: code actions, hovers and completions."""

@@ -42,7 +42,7 @@ _VAGUE: Final = re.compile(r"(\w+\()*(any|object)\)*")
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """What there is to say about an expression.
+    """The content of a hover, or of `explain`.
 
     `sentence` has code in backticks, and may be empty. If it ends in a colon, it announces `equivalent`, such as a fix.
     `value` is there if the module determines it, or else `type`, and the `default` with defaults and tfvars.

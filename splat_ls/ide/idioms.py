@@ -87,7 +87,7 @@ def _indexed(context: Context, splat: Expression, index: str) -> str | None:
 
 
 def _source(context: Context, splat: Expression) -> str | None:
-    """Returns the code before the star of a traversal with one splat, which is surely of a list or tuple."""
+    """Returns the code before the star of a traversal with one splat, which is definitely of a list or tuple."""
     found = splats(context.inside(splat)) if isinstance(splat, Traversal) else ()
     if len(found) != 1 or found[0].site.rest or found[0].source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
         return None

@@ -34,7 +34,7 @@ def short_code(text: str) -> str | None:
 
 @dataclass(frozen=True, slots=True)
 class Elements:
-    """What people call the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
+    """The noun for the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
 
     name: str
     count: int | None = None

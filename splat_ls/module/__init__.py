@@ -1,1 +1,1 @@
-"""What a directory declares, and what the names in its expressions refer to."""
+"""Modules: declarations, name resolution and cached inference."""

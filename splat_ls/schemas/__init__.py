@@ -1,1 +1,1 @@
-"""What resources have: the attributes of the most used providers, with their types."""
+"""The resource attributes of the most used providers, with their types."""

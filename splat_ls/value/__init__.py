@@ -1,1 +1,1 @@
-"""What a value is: types, numbers, equality and conversion, and what one evaluation needs to know."""
+"""Values and types, equality and conversion, and the state of an evaluation."""

@@ -110,7 +110,6 @@ def test_unsafe_fix_keeps_the_intent(block, unwanted):
     assert finding.best_fix is None or unwanted not in finding.best_fix.replacement
 
 
-
 def test_fix_next_to_an_argument_that_does_not_parse():
     call = 'module "a" {\n  source = "./a"\n  for_each = ["a"]\n  name = each.\n}\n#- a/main.tf\nvariable "name" {}\n'
     assert [each.replacement for each in check(call)] == ['toset(["a"])']
