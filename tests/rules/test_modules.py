@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.module.locations import locate
+from tests.module.support import module_of
 from tests.rules.support import files_of, findings_of
 
 TABLES = """data "aws_route_tables" "all" {}
@@ -113,3 +115,25 @@ def test_unsafe_fix_keeps_the_intent(block, unwanted):
 def test_fix_next_to_an_argument_that_does_not_parse():
     call = 'module "a" {\n  source = "./a"\n  for_each = ["a"]\n  name = each.\n}\n#- a/main.tf\nvariable "name" {}\n'
     assert [each.replacement for each in check(call)] == ['toset(["a"])']
+
+
+def test_empty_list_only_counts_if_tfvars_set_it():
+    text = """variable "zones" { default = [] }
+resource "terraform_data" "a" { count = length(var.zones) }
+output "id" { value = terraform_data.a[0].id }
+"""
+    assert codes(text) == []
+    assert codes(f"{text}#- terraform.tfvars\nzones = []\n") == ["fails-by-default"]
+
+
+def test_readers_of_a_map_splat_have_no_findings():
+    readers = 'b = [for id in local.a : id == "a"]\n c = join(",", local.a)'
+    assert codes(f"{BLOCKS}locals {{\n a = aws_eip.zone[*].id\n {readers}\n}}\n") == ["map-splat"]
+
+
+def test_note_points_to_the_splat_in_a_called_module():
+    child = 'variable "a" {}\nlocals { ids = tolist(var.a[*].id) }\noutput "ids" { value = local.ids }\n'
+    files = {"main.tf": 'module "m" { source = "./m" }\nlocals { a = upper(module.m.ids) }\n', "m/main.tf": child}
+    ((_, finding),) = findings_of(files)
+    path, span = locate(module_of(files), finding.origin)
+    assert (finding.note, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")

@@ -177,3 +177,17 @@ def test_callers_are_checked_while_a_child_module_is_open(editor, tmp_path):
     assert editor.codes("new/a.tf") == ["map-splat", "legacy-splat"]
     child.close()
     assert not any(editor.findings.values())
+
+
+def test_updating_references_covers_tests_and_template_arguments(editor, tmp_path):
+    write(
+        tmp_path, {"tests/a.tftest.hcl": 'run "a" {\n  assert {\n    condition = length(aws_eip.a[*].id) > 0\n  }\n}\n'}
+    )
+    text = """resource "aws_eip" "a" { for_each = toset(var.zones) }
+variable "zones" { type = list(string) }
+output "hosts" { value = templatefile("hosts.tftpl", { all = aws_eip.a }) }
+"""
+    file = editor.open("main.tf", text)
+    (action,) = file.actions(0)
+    assert (action["title"], len(action["edit"]["changes"])) == ("Update all 2 references to `aws_eip.a`", 2)
+    assert "{ all = [for k in var.zones : aws_eip.a[k]] }" in file.after(action)
