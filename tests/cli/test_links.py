@@ -79,3 +79,10 @@ def test_a_fix_that_depends_on_the_module_is_only_suggested(modules):
     modules.write({"test/main.tf": MAP})
     assert "use `values(terraform_data.a)[*].id`" in modules("fix --unsafe test").out
     assert modules.read("shared/common.tf") == COMMON
+
+
+def test_link_to_a_missing_tfvars_file_is_no_problem(splat_ls: CommandLine) -> None:
+    splat_ls.write({"main.tf": LIST})
+    (splat_ls.folder / "terraform.tfvars").symlink_to("mine.tfvars")
+    ran = splat_ls("check")
+    assert (ran.status, ran.err) == (0, "")
