@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
 from splat_ls.evaluate.conditional import INCONSISTENT
@@ -31,6 +32,7 @@ from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
 from splat_ls.value.value import Value
 
 _MAX_CODE: Final = 40
+_WORD_START: Final = re.compile(r"\b\w")
 _WRONG_VALUES: Final = {
     "formatlist": "takes lists of the same length",
     "index": "finds no such element",
@@ -41,7 +43,11 @@ _WRONG_VALUES: Final = {
 
 def as_code(text: str) -> str:
     """Returns code as a part of a message, only its end if it's long."""
-    return code_span(text if len(text) <= _MAX_CODE else f"…{text[1 - _MAX_CODE :]}")
+    if len(text) <= _MAX_CODE:
+        return code_span(text)
+    earliest = len(text) + 1 - _MAX_CODE
+    word = _WORD_START.search(text, earliest)
+    return code_span(f"…{text[word.start() if word else earliest :]}")
 
 
 def describe(site: ErrorSite) -> str:

@@ -97,6 +97,9 @@ def test_message_names_the_tfvars_file():
 UNWANTED = {
     "still falls back": ('output "a" { value = try(abspath(aws_eip.zone[*].id), null) }', "values("),
     "null in a resource": ('resource "aws_nat_gateway" "a" { allocation_id = aws_eip.opt[0].id }', "one("),
+    "empty list in a resource": ('resource "aws_lb" "a" { security_groups = [aws_eip.opt[0].id] }', "[*]"),
+    "single fallback": ("locals { a = try(values(aws_eip.zone).id, 0) }", "[*]"),
+    "null before a fallback": ('locals { a = try(setsubtract(["a"], var.zones)[0], "a") }', "one("),
     "map in a remote module": ('module "a" {\n source = "a/b/c"\n id = aws_eip.zone.id\n}', "aws_eip"),
     "keys by position": ('resource "aws_eip" "a" { for_each = toset(values(aws_eip.zone)[*].id) }', "for i,"),
     "order of a for": ('output "a" { value = zipmap(var.zones, aws_eip.keyed[*].id) }', "values("),
@@ -137,3 +140,14 @@ def test_note_points_to_the_splat_in_a_called_module():
     ((_, finding),) = findings_of(files)
     path, span = locate(module_of(files), finding.origin)
     assert (finding.note, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")
+
+
+def test_brackets_around_a_single_value_are_dropped():
+    loop = "for_each = { for i, o in aws_eip.web : i => o }"
+    block = f'resource "aws_instance" "a" {{\n {loop}\n ami = [each.value.id]\n}}\n'
+    assert "each.value.id" in [each.replacement for each in check(BLOCKS + block)]
+
+
+def test_long_code_is_cut_between_words():
+    (finding,) = check(BLOCKS + 'locals { a = setsubtract(["first", "second"], var.zones)[0] }\n')
+    assert finding.message.startswith("`…first")
