@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Final
 
 from splat_ls.evaluate.conditional import INCONSISTENT
@@ -32,7 +31,6 @@ from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
 from splat_ls.value.value import Value
 
 _MAX_CODE: Final = 40
-_WORD_START: Final = re.compile(r"\b\w")
 _WRONG_VALUES: Final = {
     "formatlist": "takes lists of the same length",
     "index": "finds no such element",
@@ -46,8 +44,8 @@ def as_code(text: str) -> str:
     if len(text) <= _MAX_CODE:
         return code_span(text)
     earliest = len(text) + 1 - _MAX_CODE
-    word = _WORD_START.search(text, earliest)
-    return code_span(f"…{text[word.start() if word else earliest :]}")
+    words = (at for at in range(earliest, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["')
+    return code_span(f"…{text[next(words, earliest) :]}")
 
 
 def describe(site: ErrorSite) -> str:
