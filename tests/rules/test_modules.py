@@ -98,6 +98,7 @@ UNWANTED = {
     "still falls back": ('output "a" { value = try(abspath(aws_eip.zone[*].id), null) }', "values("),
     "null in a resource": ('resource "aws_nat_gateway" "a" { allocation_id = aws_eip.opt[0].id }', "one("),
     "empty list in a resource": ('resource "aws_lb" "a" { security_groups = [aws_eip.opt[0].id] }', "[*]"),
+    "unknown key": ('output "a" { value = (aws_eip.web[*].tags).name }', "[*]"),
     "single fallback": ("locals { a = try(values(aws_eip.zone).id, 0) }", "[*]"),
     "null before a fallback": ('locals { a = try(setsubtract(["a"], var.zones)[0], "a") }', "one("),
     "map in a remote module": ('module "a" {\n source = "a/b/c"\n id = aws_eip.zone.id\n}', "aws_eip"),
