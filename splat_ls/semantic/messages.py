@@ -44,7 +44,7 @@ def as_code(text: str) -> str:
     if len(text) <= _MAX_CODE:
         return code_span(text)
     earliest = len(text) + 1 - _MAX_CODE
-    words = (at for at in range(earliest, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["')
+    words = (at for at in range(earliest, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["_-')
     return code_span(f"…{text[next(words, earliest) :]}")
 
 
