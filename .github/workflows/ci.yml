@@ -57,6 +57,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
       - run: apt-get update && apt-get install --yes python3-venv
       - run: python3 -m venv .venv && .venv/bin/pip install .
       - run: PYTHON="$PWD/.venv/bin/python" tests/editors/run.sh
