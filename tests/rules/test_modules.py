@@ -101,6 +101,7 @@ UNWANTED = {
     "unknown key": ('output "a" { value = (aws_eip.web[*].tags).name }', "[*]"),
     "single fallback": ("locals { a = try(values(aws_eip.zone).id, 0) }", "[*]"),
     "null before a fallback": ('locals { a = try(setsubtract(["a"], var.zones)[0], "a") }', "one("),
+    "null before a list": ('locals { a = try(setsubtract([["a"]], [var.zones])[0], []) }', "one("),
     "map in a remote module": ('module "a" {\n source = "a/b/c"\n id = aws_eip.zone.id\n}', "aws_eip"),
     "keys by position": ('resource "aws_eip" "a" { for_each = toset(values(aws_eip.zone)[*].id) }', "for i,"),
     "order of a for": ('output "a" { value = zipmap(var.zones, aws_eip.keyed[*].id) }', "values("),
