@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from splat_ls.fixes.mismatch import has_at_most_one
-from splat_ls.ide.wording import code, elements
+from splat_ls.ide.wording import elements
 from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, Expression, For, Traversal, literal_text, unwrap
 
@@ -31,7 +32,7 @@ def call_sentence(context: Context, call: Call) -> str | None:
             return "The only element, or an empty string if there's none"
         case "join":
             separator = (
-                "nothing" if literal_text(call.arguments[0]) == "" else code(context.one_line_of(call.arguments[0]))
+                "nothing" if literal_text(call.arguments[0]) == "" else as_code(context.one_line_of(call.arguments[0]))
             )
             return f"All elements in one string, with {separator} between them"
         case "flatten" if value.each.is_single or value.each.is_map:

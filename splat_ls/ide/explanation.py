@@ -13,13 +13,12 @@ from splat_ls.fixes.replace import replace_node
 from splat_ls.ide.call_sentence import call_sentence
 from splat_ls.ide.loop_sentence import loop_sentence, variable_sentence
 from splat_ls.ide.splat_sentence import own_source, splat_sentence
-from splat_ls.ide.wording import code
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validate_fix import valid_fixes
 from splat_ls.lint.violations import Reported, violations
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, Splat, splats
-from splat_ls.semantic.messages import describe
+from splat_ls.semantic.messages import as_code, describe
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.site import Role
@@ -85,7 +84,7 @@ def meaning(context: Context) -> Explanation | None:
         case Traversal() if found := splats(context):
             if wrapped := next((each for each in found if each.role is Role.MAP), None):
                 if wrapped.site.each_steps or wrapped.site.rest or wrapped.site.outer:
-                    return Explanation(f"{code(own_source(wrapped))} is a map, not a list")
+                    return Explanation(f"{as_code(own_source(wrapped))} is a map, not a list")
                 return _with_result(context, *_wrapped(wrapped))
             return _with_result(context, splat_sentence(found), to_for(node, context.source_text, context.scope))
         case For():
@@ -132,7 +131,7 @@ def _explain_mistake(
     if isinstance(splat, Splat) and splat.role is Role.MAP:
         source = splat.source_value
         kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
-        sentence = f"{code(own_source(splat))} is {kind}{'' if fails else ', not a list'}"
+        sentence = f"{as_code(own_source(splat))} is {kind}{'' if fails else ', not a list'}"
         sentence = sentence if splat.site.each_steps or fails else _WHOLE_MAP
         loop = replace_node(splat.context, to_for(splat.site.traversal, context.source_text, splat.context.scope))
         violation = replace(violation, fixes=[loop, *violation.fixes])

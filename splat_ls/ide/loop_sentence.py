@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from splat_ls.ide.wording import capitalized, code, elements, of_path, short_code
+from splat_ls.ide.wording import capitalized, elements, of_path
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.messages import a_kind
+from splat_ls.semantic.messages import a_kind, as_code, short_code
 from splat_ls.splat.from_for import mentions, steps_from
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import Expression, For, Object, TemplateFor, Traversal, Variable, key_name, unwrap, walk
@@ -89,7 +89,7 @@ def _inputs(loop: For, node: Expression) -> str | None:
 
 
 def _listed(names: Iterable[str | None]) -> str:
-    *first, last = [code(name) for name in dict.fromkeys(names) if name]
+    *first, last = [as_code(name) for name in dict.fromkeys(names) if name]
     if len(first) >= _MAX_NAMES:
         first, last = first[: _MAX_NAMES - 1], "more"
     return f"{', '.join(first)} and {last}" if first else last

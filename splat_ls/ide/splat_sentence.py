@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from splat_ls.ide.wording import capitalized, code, elements, of_path, ordinal
+from splat_ls.ide.wording import capitalized, elements, of_path, ordinal
 from splat_ls.semantic.context import Splat
+from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps
@@ -24,7 +25,7 @@ def splat_sentence(found: Sequence[Splat]) -> str:
     if first.source_value.data is None and may_show(first.source_value, Detail.VALUE):
         state = "disabled" if whole_block(first.context, first.site.source) else "null"
         is_literal = isinstance(first.site.source, Keyword)
-        return "An empty list" if is_literal else f"An empty list: {code(first.source_text)} is {state}"
+        return "An empty list" if is_literal else f"An empty list: {as_code(first.source_text)} is {state}"
     if first.role is Role.SINGLE:
         sentence = _of_single(first)
     elif first.site.rest:
@@ -49,7 +50,7 @@ def _steps(splat: Splat, start: int, end: int | None = None) -> str:
 
 def _of_single(splat: Splat) -> str:
     """Returns the sentence for one value, or none."""
-    site, source = splat.site, code(splat.source_text)
+    site, source = splat.site, as_code(splat.source_text)
     block = whole_block(splat.context, site.source)
     kind = block.noun if block else "value"
     may_be_null = splat.source_value.null is not Nullness.NEVER
@@ -85,7 +86,7 @@ def _of_whole_list(splat: Splat) -> str:
     path += _steps(splat, site.each_end + 1)
     word = ordinal(number_of(step))
     whose = f"the {word} {each.name}" if word else f"one {each.name}"
-    index = code(_steps(splat, site.each_end, site.each_end + 1))
+    index = as_code(_steps(splat, site.each_end, site.each_end + 1))
     return f"{of_path(path) + ' ' if path else ''}{whose}: {index} applies to the whole list"
 
 
@@ -119,13 +120,13 @@ def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
     if splat.role is Role.LIST:
         if not reads:
             return f"a list of lists: {of_path(source)} {each}" if source else _UNCHANGED
-        whose = f"each of {code(source)}, for {each}" if source else "each element of the inner lists"
+        whose = f"each of {as_code(source)}, for {each}" if source else "each element of the inner lists"
         return f"a list of lists: {of_path(reads)} {whose}"
     if splat.source_value.null is Nullness.NEVER:
-        return f"a list of lists with one element each: {code(source) if source else 'the value'} isn't a list"
-    value = f"{of_path(reads)} {each}'s {code(source)}" if reads else f"{of_path(source)} {each}"
+        return f"a list of lists with one element each: {as_code(source) if source else 'the value'} isn't a list"
+    value = f"{of_path(reads)} {each}'s {as_code(source)}" if reads else f"{of_path(source)} {each}"
     return f"a list of lists: {value}, if not null"
 
 
 def _if_list(splat: Splat) -> str:
-    return f", if {code(splat.source_text)} is a list" if splat.role is Role.UNKNOWN else ""
+    return f", if {as_code(splat.source_text)} is a list" if splat.role is Role.UNKNOWN else ""

@@ -6,30 +6,15 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from splat_ls.fixes.fix import shortened
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.instance_keys import is_switch
+from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.references import whole_block
-from splat_ls.splat.text import one_line
 from splat_ls.syntax.nodes import Call, Expression, unwrap
-from splat_ls.text.markup import code_span
 from splat_ls.value.shown import Detail, may_show
 
-_MAX_CODE: Final = 40
 _ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
-
-
-def code(text: str) -> str:
-    """Returns code as a part of a sentence, on one line and not too long."""
-    text = one_line(text)
-    return code_span(shortened(text, text, _MAX_CODE))
-
-
-def short_code(text: str) -> str | None:
-    """Returns code as a part of a sentence, None if it's too long to be read there."""
-    text = one_line(text)
-    return code_span(text) if len(text) <= _MAX_CODE else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +46,7 @@ def elements(context: Context, source: Expression) -> Elements:
 def of_path(path: str) -> str:
     """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
     name = _ONE_NAME.fullmatch(path)
-    return f"the {code(name[1] or name[2])} of" if name else f"{code(path.removeprefix('.'))} of"
+    return f"the {as_code(name[1] or name[2])} of" if name else f"{as_code(path.removeprefix('.'))} of"
 
 
 def ordinal(index: int | None) -> str | None:

@@ -40,12 +40,18 @@ _WRONG_VALUES: Final = {
 
 
 def as_code(text: str) -> str:
-    """Returns code as a part of a message, only its end if it's long."""
+    """Returns code for use in a sentence: on one line, and only its end if it's long."""
+    text = one_line(text)
     if len(text) <= _MAX_CODE:
         return code_span(text)
     earliest = len(text) + 1 - _MAX_CODE
     words = (at for at in range(earliest, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["_-')
     return code_span(f"…{text[next(words, earliest) :]}")
+
+
+def short_code(text: str) -> str | None:
+    """Returns code for use in a sentence, or None if it would have to be cut."""
+    return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
 
 
 def describe(site: ErrorSite) -> str:
@@ -63,6 +69,8 @@ def describe(site: ErrorSite) -> str:
             return f"{operand} is empty"
         case FailureKind.NULL, _:
             return f"{operand} is null" if not site.context.value().members else f"{operand} contains null"
+        case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
+            return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
         case FailureKind.ELEMENT, _:
             return f"{operand} has no such key"
         case _, Call(name="one"):

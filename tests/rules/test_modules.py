@@ -153,3 +153,9 @@ def test_brackets_around_a_single_value_are_dropped():
 def test_long_code_is_cut_between_words():
     (finding,) = check(BLOCKS + 'locals { a = setsubtract(["first", "second"], var.zones)[0] }\n')
     assert finding.message.startswith("`…first")
+
+
+def test_lookup_names_the_missing_key():
+    hosts = 'variable "hosts" { type = list(object({ name = string })) }\n'
+    (finding,) = check(hosts + 'locals { a = [for o in var.hosts : lookup(o, "port")] }\n')
+    assert finding.message == '`o` has no key `"port"`'
