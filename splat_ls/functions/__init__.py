@@ -1,1 +1,1 @@
-"""The built-in functions: what each takes and returns, and what computes it."""
+"""The built-in functions: signatures and implementations."""

@@ -1,4 +1,4 @@
-"""Says in words what a function around a splat gives: `one`, `join`, `flatten` and `values`."""
+"""Describes the result of `one`, `join`, `flatten` or `values` around a splat."""
 
 from __future__ import annotations
 

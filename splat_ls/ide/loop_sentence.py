@@ -1,4 +1,4 @@
-"""Says in words what a `for` picks, filters and uses as the key, and what its variables are."""
+"""Describes a `for`: its result, filter, key and variables."""
 
 from __future__ import annotations
 

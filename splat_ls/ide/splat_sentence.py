@@ -1,4 +1,4 @@
-"""Says in words what a splat gives."""
+"""Describes the result of a splat."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Writing steps and sources of traversals in new places."""
+"""Renders the source and the steps of a traversal."""
 
 from __future__ import annotations
 
