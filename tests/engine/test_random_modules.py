@@ -10,8 +10,8 @@ from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
 from tests.engine.random_modules import random_modules
-from tests.engine.terraform import failing_plans, write
 from tests.support.engine import SEED
+from tests.support.terraform import failing_plans, write
 
 
 @pytest.mark.engine

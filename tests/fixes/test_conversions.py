@@ -2,8 +2,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.engine.hosts import FILES
 from tests.fixes.support import rewrites
+from tests.support.hosts import FILES
 
 LOCAL = "locals {\n  x = %s\n}\n"
 LOOP = "[f$0or h in var.list : h.tags]"

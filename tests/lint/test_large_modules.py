@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.engine.terraform import write
+from tests.support.terraform import write
 
 LIST = 'resource "terraform_data" "a" {{ for_each = {} }}\n'
 COUNT = 'resource "terraform_data" "a" {{ count = {0} }}\noutput "o" {{ value = terraform_data.a[{0}].id }}\n'

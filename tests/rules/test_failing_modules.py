@@ -15,9 +15,9 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.engine.small_modules import read_modules
-from tests.engine.terraform import failing_plans, write
 from tests.support.engine import binary
+from tests.support.small_modules import read_modules
+from tests.support.terraform import failing_plans, write
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "failing"))}
 """The modules by the names of the folders that they're written to."""

@@ -18,9 +18,9 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.engine.hosts import FILES, HOST, inputs
-from tests.engine.terraform import plan_errors, write
 from tests.support.engine import SEED
+from tests.support.hosts import FILES, HOST, inputs
+from tests.support.terraform import plan_errors, write
 
 pytestmark = pytest.mark.engine
 

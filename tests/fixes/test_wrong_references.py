@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.engine.wrong_references import RECORD, record
+from tests.fixes.wrong_references import RECORD, record
 
 
 def test_fixes() -> None:

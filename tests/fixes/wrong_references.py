@@ -3,7 +3,7 @@
 `repairs.txt` records what `splat-ls fix --unsafe` makes of them and whether that plans. After a change of the fixes,
 write it anew and read the difference:
 
-    python -m tests.engine.wrong_references
+    python -m tests.fixes.wrong_references
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from typing import Final
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-from tests.engine.terraform import failing_plans, write
+from tests.support.terraform import failing_plans, write
 
 RECORD: Final = Path(__file__).parent / "repairs.txt"
 

@@ -8,10 +8,10 @@ import pytest
 
 from splat_ls.ide.code_actions import actions
 from splat_ls.text.span import Span, apply_edits
-from tests.engine.terraform import failing_plans, outputs, write
 from tests.module.support import module_of
 from tests.rules.support import findings_of
 from tests.support.engine import binary
+from tests.support.terraform import failing_plans, outputs, write
 
 MAIN = """resource "terraform_data" "x" {
   %s

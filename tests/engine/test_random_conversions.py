@@ -11,10 +11,10 @@ import pytest
 from splat_ls.syntax.items import is_invalid
 from splat_ls.syntax.nodes import Traversal, walk
 from splat_ls.syntax.parser import parse_expression
-from tests.engine.hosts import FILES, inputs
-from tests.engine.terraform import outputs, write
 from tests.fixes.support import rewrites
 from tests.support.engine import SEED
+from tests.support.hosts import FILES, inputs
+from tests.support.terraform import outputs, write
 
 COUNT = 1200
 SOURCES = [
