@@ -90,7 +90,7 @@ def test_a_bug_costs_one_result(
 ) -> None:
     monkeypatch.setattr(LegacySplat, "check", None)
     editor.open("bad.tf", SPLAT.replace("[*]", ".*"))
-    assert "Failed to check" in caplog.text
+    assert "internal error" in caplog.text
     caplog.clear()
     monkeypatch.undo()
     assert editor.open("good.tf", MAP + SPLAT.replace("x", "y")).codes == ["map-splat"]
