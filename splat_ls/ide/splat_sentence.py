@@ -16,6 +16,7 @@ from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Nullness
 
+WHOLE_MAP: Final = "A list with the whole map in it"
 _UNCHANGED: Final = "the list itself: without an attribute, `[*]` changes nothing"
 
 

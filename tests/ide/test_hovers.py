@@ -47,6 +47,7 @@ resource "terraform_data" "some" {
 resource "terraform_data" "switch" { count = var.on ? 1 : 0 }
 resource "terraform_data" "none" { count = 0 }
 resource "terraform_data" "keyed" { for_each = { a = 1, b = 2 } }
+resource "terraform_data" "zoned" { for_each = toset(var.zones) }
 resource "terraform_data" "single" {}
 resource "terraform_data" "only" { count = 1 }
 resource "terraform_data" "enabled" {
@@ -185,7 +186,7 @@ def test_nothing_to_say(expression: str) -> None:
     ("expression", "meant"),
     [
         ("[for o in terraform_data.enabled : o.id]", "terraform_data.enabled[*].id"),
-        ("aws_instance.web[*].privat_ip", "aws_instance.web[*].private_ip"),
+        ("aws_instance.web[*].privat_ip", "[for o in aws_instance.web : o.private_ip]"),
         ("terraform_data.keyed[*].id", "[for o in terraform_data.keyed : o.id]"),
         ("terraform_data.keyed[*].nope", None),
     ],
@@ -221,6 +222,11 @@ def test_value_by_default(tmp_path, tfvars, value):
     (tmp_path / "terraform.tfvars").write_text(tfvars)
     file = Editor(tmp_path).open("main.tf", DECLARATIONS + "locals { x = var.sizes[*].gb }")
     assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\nBy default: `{value}`")
+
+
+def test_probably_meant_keeps_the_order_like_the_fix():
+    found = explained("zipmap(var.zones, terraform_data.zoned[*].id)", 20)
+    assert re.fullmatch(r"\[for (\w+) in var.zones : terraform_data.zoned\[\1\].id\]", found.equivalent)
 
 
 def test_code_in_a_message_stays_text():
