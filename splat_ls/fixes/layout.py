@@ -23,7 +23,9 @@ def keep_formatted(text: str, edits: tuple[TextEdit, ...]) -> tuple[TextEdit, ..
     """
     edited = apply_edits(text, edits)
     result = formatted(edited)
-    return edits if result == edited or formatted(text) != text else (difference(text, result),)
+    if result == edited or formatted(text) != text:
+        return edits
+    return (difference(text, result),)
 
 
 def formatted(text: str, margin: str = "") -> str:
@@ -71,6 +73,7 @@ def _levels(lines: Sequence[_Line]) -> Iterator[int]:
 
 
 def _balance(tokens: Sequence[Token]) -> int:
+    """Returns how many more brackets are opened than closed."""
     return sum((token.type in _OPENING) - (token.type in _CLOSING) for token in tokens)
 
 
@@ -86,9 +89,15 @@ def _aligned(text: str, find: Callable[[_Line], int]) -> str:
 
 
 def _equals_sign(line: _Line) -> int:
+    """Returns the index of the `=` to align, 0 if there's none."""
     at = next((at for at, token in enumerate(line) if token.type == "EQUAL"), 0)
-    return 0 if _balance(line[at:]) else at
+    if _balance(line[at:]):
+        return 0  # A value that goes on in the next line isn't aligned: `tags = {`.
+    return at
 
 
 def _trailing_comment(line: _Line) -> int:
-    return len(line) - 1 if line and line[-1].type == "COMMENT" and not line[-1].text.startswith("/*") else 0
+    """Returns the index of the line comment to align, 0 if there's none."""
+    if line and line[-1].type == "COMMENT" and not line[-1].text.startswith("/*"):
+        return len(line) - 1
+    return 0

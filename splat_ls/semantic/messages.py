@@ -31,6 +31,7 @@ from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
 from splat_ls.value.value import Value
 
 _MAX_CODE: Final = 40
+_COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
 _WRONG_VALUES: Final = {
     "formatlist": "takes lists of the same length",
     "index": "finds no such element",
@@ -45,8 +46,11 @@ def as_code(text: str) -> str:
     if len(text) <= _MAX_CODE:
         return code_span(text)
     earliest = len(text) + 1 - _MAX_CODE
-    words = (at for at in range(earliest, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["_-')
-    return code_span(f"…{text[next(words, earliest) :]}")
+    for offset in range(earliest, len(text)):
+        starts_word = text[offset].isalpha() and text[offset - 1] in ' .(["_-'
+        if starts_word:
+            return code_span(f"…{text[offset:]}")
+    return code_span(f"…{text[earliest:]}")
 
 
 def short_code(text: str) -> str | None:
@@ -56,19 +60,22 @@ def short_code(text: str) -> str | None:
 
 def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
-    failure, node = site.failure, site.failure.node
+    failure = site.failure
+    node = failure.node
     if site.step:
-        return _of_step(site)
+        return _describe_step(site)
     if failure.kind is FailureKind.TYPE:
-        return _of_type(site)
+        return _describe_mismatch(site)
     operand = as_code(site.context.one_line_of())
     match failure.kind, node:
         case FailureKind.EMPTY, Call(name=name) if failure.operand is node:
             return f"All arguments of `{name}` are empty"
         case FailureKind.EMPTY, _:
             return f"{operand} is empty"
+        case FailureKind.NULL, _ if site.context.value().members:
+            return f"{operand} contains null"
         case FailureKind.NULL, _:
-            return f"{operand} is null" if not site.context.value().members else f"{operand} contains null"
+            return f"{operand} is null"
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
         case FailureKind.ELEMENT, _:
@@ -79,7 +86,9 @@ def describe(site: ErrorSite) -> str:
             return f"`{name}` {_WRONG_VALUES.get(name, 'fails for this value')}"
         case _, For():
             return "Several elements have the same key"
-    return "The results have different types" if has_splat(node) else f"{operand} has no result"
+        case _ if has_splat(node):
+            return "The results have different types"
+    return f"{operand} has no result"
 
 
 def a_kind(type_: Type) -> str:
@@ -92,64 +101,77 @@ def _noun(type_: Type) -> str:
     """People call a tuple a list, and an object with arbitrary keys a map."""
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
         return str(type_.kind.value)
-    nouns = {"list" if kind in SEQUENCES else "map" if kind in MAPS else kind.value for kind in type_.kinds}
+    nouns = {_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds}
     return " or ".join(sorted(nouns)) or "value"
 
 
-def _of_step(site: ErrorSite) -> str:
-    failure, splat, (node, at) = site.failure, site.splat, site.position
-    text, kind = site.context.source_text, a_kind(failure.actual.type)
-    step = as_code(site.name or one_line(equivalent_steps(node, text, at, at + 1)))
-    before = (
-        equivalent_steps(node, text, splat.site.marker + 1, at) if splat else text[node.start : node.steps[at].start]
-    )
-    path = one_line(before).removeprefix(".")
-    subject = as_code(path) if path else "Each element"
+def _describe_step(site: ErrorSite) -> str:
+    failure = site.failure
+    node, at = site.position
+    step = as_code(site.name or equivalent_steps(node, site.context.source_text, at, at + 1))
+    path = _path_before_step(site)
+    subject = as_code(path) if path else None
+
     if failure.kind is FailureKind.NULL:
-        return f"{subject if path else 'An element'} is null"
+        return f"{subject or 'An element'} is null"
     if site.cause is Cause.SPLAT_INDEX:
-        return f"{step} applies to each {as_code(path) if path else 'element'}, not to the list"
+        return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
-        return f"{subject} is {kind}, so it has no {step}"
+        return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
     if failure.actual.length == 0:
-        return f"{subject} is empty"
-    is_variable = at == 0 and isinstance(node.source, Variable)
-    if path and not is_variable:
+        return f"{subject or 'Each element'} is empty"
+    is_loop_variable = at == 0 and isinstance(node.source, Variable)
+    if subject and not is_loop_variable:
         return f"{subject} has no {step}"
-    is_mixed = splat and any(each.names != failure.actual.names for each in splat.source_value.members)
+
+    splat = site.splat
     if splat and splat.role is not Role.LIST:
         return f"{as_code(splat.source_text)} has no {step}"
-    return f"An element has no {step}" if is_mixed or not failure.is_uniform else f"The elements have no {step}"
+    is_mixed = splat and any(member.names != failure.actual.names for member in splat.source_value.members)
+    if is_mixed or not failure.is_uniform:
+        return f"An element has no {step}"
+    return f"The elements have no {step}"
 
 
-def _of_type(site: ErrorSite) -> str:
-    failure, context = site.failure, site.context
+def _path_before_step(site: ErrorSite) -> str:
+    """Returns the code before a failing step, from the last `*` on: `nics` for the `ip` of `var.hosts[*].nics.ip`."""
+    node, at = site.position
+    text = site.context.source_text
+    if site.splat is None:
+        return one_line(text[node.start : node.steps[at].start])
+    return one_line(equivalent_steps(node, text, site.splat.site.marker + 1, at)).removeprefix(".")
+
+
+def _describe_mismatch(site: ErrorSite) -> str:
+    failure = site.failure
+    context = site.context
     if failure.expected is None:
-        return f"The arguments of `{context.text.partition('(')[0].strip()}` have different types"
-    expected, actual = _contrast(
-        failure.expected, failure.actual, from_tfvars=context.module.by_default is context.module
-    )
+        function = context.text.partition("(")[0].strip()
+        return f"The arguments of `{function}` have different types"
+
+    may_have_tfvars = context.module.by_default is context.module
+    expected, actual = _contrast(failure.expected, failure.actual, from_tfvars=may_have_tfvars)
     if failure.summary == INCONSISTENT:
-        return (
-            f"One result is {actual}, the other {expected}"
-            if actual != expected
-            else "The results have different types"
-        )
+        if actual == expected:
+            return "The results have different types"
+        return f"One result is {actual}, the other {expected}"
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
+
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
             return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
-        found = signature(call.name)
-        if found and not found.parameters and not call.expand:
-            expected = f"{_noun(failure.expected)}s"
-        if actual == expected or (failure.expected.element == UNTYPED and _noun(failure.actual.type) in expected):
-            return f"`{call.name}` takes elements of one type"
-    return f"{_taker(context)} {expected}, not {actual}"
+        known = signature(call.name)
+        if known and not known.parameters and not call.expand:
+            expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
+        takes_any_elements = failure.expected.element == UNTYPED and _noun(failure.actual.type) in expected
+        if actual == expected or takes_any_elements:
+            return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
+    return f"{_requirement(context)} {expected}, not {actual}"
 
 
-def _taker(context: Context) -> str:
-    """Returns the subject and the verb for the consumer of a node."""
+def _requirement(context: Context) -> str:
+    """Returns the start of a sentence about the type that a node must have: `` `join` takes``."""
     node = context.outer.node
     match context.consumer:
         case Call(name="lookup", arguments=(_, _, default)) if default is node:
@@ -175,18 +197,25 @@ def _taker(context: Context) -> str:
 
 def _contrast(expected: Type, actual: Value, *, from_tfvars: bool) -> tuple[str, str]:
     """Returns the expected and the actual type, just deep enough to show the difference."""
-    wanted, given = a_kind(expected), a_kind(actual.type)
-    if not any(expected.kinds & each and actual.type.kinds & each for each in (SEQUENCES, MAPS)):
+    wanted = a_kind(expected)
+    given = a_kind(actual.type)
+    is_same_collection = any(expected.kinds & kinds and actual.type.kinds & kinds for kinds in (SEQUENCES, MAPS))
+    if not is_same_collection:
         return wanted, given
     if name := missing_attribute(actual, expected):
         return f"{wanted} with {as_code(name)}", f"{given} without it"
-    members = zip(actual.names or range(len(actual.members) or 1), actual.members or (actual.each,), strict=True)
-    for key, member in members:
-        if fit(member, expected.member(key)) is not Fit.POSSIBLE:
-            inner = _contrast(expected.member(key), actual.inherited(member), from_tfvars=from_tfvars)
-            if expected.attributes and may_show(actual, Detail.KEYS, from_tfvars=from_tfvars):
-                return f"{wanted} with {inner[0]} as {as_code(str(key))}", f"{given} with {inner[1]}"
-            return f"{wanted} of {_plural(inner[0])}", f"{wanted if actual.is_map else given} of {_plural(inner[1])}"
+
+    members = actual.members or (actual.each,)
+    keys = actual.names or range(len(members))
+    for key, member in zip(keys, members, strict=True):
+        if fit(member, expected.member(key)) is Fit.POSSIBLE:
+            continue
+        inner_wanted, inner_given = _contrast(expected.member(key), actual.inherited(member), from_tfvars=from_tfvars)
+        if expected.attributes and may_show(actual, Detail.KEYS, from_tfvars=from_tfvars):
+            return f"{wanted} with {inner_wanted} as {as_code(str(key))}", f"{given} with {inner_given}"
+        if actual.is_map:
+            given = wanted  # An object converts to a map, so that isn't the difference.
+        return f"{wanted} of {_plural(inner_wanted)}", f"{given} of {_plural(inner_given)}"
     return wanted, given
 
 
