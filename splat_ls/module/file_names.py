@@ -18,7 +18,7 @@ TEST_FOLDER: Final = "tests"
 _TF: Final = (".tf", ".tf.json")
 _TOFU: Final = (".tofu", ".tofu.json")
 _TESTS: Final = (".tftest.hcl", ".tofutest.hcl")
-_OVERRIDE: Final = re.compile(r"(?:(?:^|_)override\.(?:tf|tofu)|\.auto\.tfvars)(?:\.json)?$")
+_OVERRIDE: Final = re.compile(r"(?:^|_)override\.(?:tf|tofu)(?:\.json)?$")
 _VALUES: Final = re.compile(r"^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$")
 
 
@@ -65,7 +65,7 @@ def module_folder(path: str) -> str:
 
 
 def is_override(path: str) -> bool:
-    """Returns whether a file overrides other declarations: `override.tf`, `dev_override.tf`, `dev.auto.tfvars`."""
+    """Returns whether a file overrides other declarations: `override.tf` or `dev_override.tf`."""
     return bool(_OVERRIDE.search(os.path.basename(path)))
 
 
@@ -78,11 +78,23 @@ def tool_of(path: str, paths: Collection[str]) -> Tool:
 
 
 def declaring_files(paths: Iterable[str], tool: Tool = Tool.EITHER) -> tuple[str, ...]:
-    """Returns the files that a tool reads, in its order: override files last."""
+    """Returns the files that a tool reads, in its order. Later ones override earlier ones."""
     found = set(filter(is_declaring, paths))
     tofu = {path for path in found if path.endswith(_TOFU)}
     if tool is Tool.TERRAFORM:
         found -= tofu
     elif tool is Tool.OPENTOFU:
         found -= {".tf".join(path.rsplit(".tofu", 1)) for path in tofu}
-    return tuple(sorted(found, key=lambda path: (is_override(path), path)))
+    return tuple(sorted(found, key=_reading_order))
+
+
+def _reading_order(path: str) -> tuple[bool, str]:
+    """Sorts by name, but override files follow the configuration, and `a.auto.tfvars` follows `terraform.tfvars`."""
+    is_late = is_override(path) or path.endswith((".auto.tfvars", ".auto.tfvars.json"))
+    return is_late, path
+
+
+def local_path(source: str) -> str | None:
+    """Returns the relative folder that a module's `source` names, None if the module is remote."""
+    path = source.replace("\\", "/")  # The engines accept backslashes on any system.
+    return path if path.startswith(("./", "../")) else None

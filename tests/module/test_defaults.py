@@ -6,6 +6,7 @@ import pytest
 
 from splat_ls.value.shown import shown
 from tests.module.support import module_of
+from tests.support.terraform import outputs, write
 
 VARIABLES = """\
 variable "on" {
@@ -91,3 +92,42 @@ def test_defaults_of_some_variables() -> None:
     module = module_of(VARIABLES).without_defaults({"var.names"})
     assert module.value("var.on").data is False
     assert module.value("var.names").length is None
+
+
+TFVARS_BY_PRECEDENCE = [
+    "terraform.tfvars",
+    "terraform.tfvars.json",
+    "a.auto.tfvars",
+    "a.auto.tfvars.json",
+    "z.auto.tfvars",
+]
+
+
+def competing_tfvars(count):
+    """Returns a module in which each of the first tfvars files sets a variable to its own number."""
+    files = {"main.tf": 'variable "n" {}\noutput "n" { value = var.n }\n'}
+    for number, name in enumerate(TFVARS_BY_PRECEDENCE[:count], 1):
+        files[name] = f'{{"n": {number}}}' if name.endswith(".json") else f"n = {number}"
+    return files
+
+
+@pytest.mark.parametrize("count", [2, 3, 4, 5])
+def test_the_last_tfvars_file_wins(count):
+    assert module_of(competing_tfvars(count)).by_default.value("var.n").data == count
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize("count", [2, 3, 4, 5])
+def test_the_engine_reads_tfvars_in_the_same_order(tmp_path, count):
+    write(tmp_path, competing_tfvars(count))
+    assert outputs(tmp_path) == {"n": count}
+
+
+@pytest.mark.parametrize("argument", ["sensitive", "ephemeral"])
+@pytest.mark.parametrize(
+    ("flag", "is_shown"),
+    [("(true)", False), ("!false", False), ("tru", False), ("true true", False), ("(false)", True), ('"false"', True)],
+)
+def test_a_default_is_only_shown_if_it_is_definitely_no_secret(argument, flag, is_shown):
+    module = module_of(f'variable "v" {{\n  default = 1\n  {argument} = {flag}\n}}\n')
+    assert (shown(module.by_default.value("var.v"), 200) == "1") is is_shown
