@@ -77,6 +77,19 @@ def _format(template: str, *values: Any) -> str | None:
     return "".join(parts)
 
 
+def _format_list(template: str, *values: Any) -> list[str] | None:
+    """Formats once for each element of the lists, which have the same length. Other values are repeated."""
+    length = next((len(value) for value in values if isinstance(value, list)), 1)
+    columns = [value if isinstance(value, list) else [value] * length for value in values]
+    texts = []
+    for position in range(length):
+        text = _format(template, *[column[position] for column in columns])
+        if text is None or len(text) * length > _MAX_TEXT:
+            return None
+        texts.append(text)
+    return texts
+
+
 def _formatted(verb: str, value: Any) -> str | None:
     if isinstance(value, str) and not verb.endswith("d"):
         return value
@@ -124,6 +137,7 @@ FUNCTIONS: Final[Mapping[str, Callable[..., Any]]] = {
     "endswith": str.endswith,
     "floor": math.floor,
     "format": _format,
+    "formatlist": _format_list,
     "join": _join,
     "lower": _plain(str.lower),
     "max": lambda *numbers: max(numbers),
