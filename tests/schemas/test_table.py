@@ -107,3 +107,19 @@ def test_required_providers(required: str, applies: bool) -> None:
 def test_arguments(path: list[str], wanted: str) -> None:
     found = argument_type(resource_schema("resource", "aws_instance"), path)
     assert shown_type(found, 200) == wanted
+
+
+@pytest.mark.parametrize(
+    ("expression", "wanted"),
+    [
+        ("aws_instance.web[0]", "aws_instance"),
+        ("concat(aws_instance.web, aws_instance.any)[var.index]", "aws_instance"),
+        ("data.aws_subnets.all", "data.aws_subnets"),
+        ("unheardof_thing.x", "unheardof_thing"),
+        ("aws_instance.web", None),
+        ("aws_instance.web[0].root_block_device[0]", None),
+        ("[aws_instance.web[0], unheardof_thing.x][var.index]", None),
+    ],
+)
+def test_an_instance_knows_its_resource_type(expression: str, wanted: str | None) -> None:
+    assert value_of(expression).resource_type == wanted
