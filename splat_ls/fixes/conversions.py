@@ -17,13 +17,14 @@ from splat_ls.fixes.type_change import TypeChange, find_observer
 from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import free_names
-from splat_ls.splat.site import Role, splat_sites
+from splat_ls.splat.site import Role, SplatSite, splat_sites
 from splat_ls.splat.text import equivalent_steps, keeps_comments
 from splat_ls.splat.to_for import to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
 from splat_ls.syntax.nodes import Call, For, IndexStep, Node, Traversal, Tuple, unwrap
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.scope import Scope
 from splat_ls.value.type import SCALARS, Kind
 from splat_ls.value.value import Nullness, Value
 
@@ -43,88 +44,121 @@ def convert_to_for(context: Context) -> Fix | Refusal | None:
     found = splats(context)
     if not found:
         return None
-    new = to_for(found[0].site.traversal, context.source_text, context.scope)
+    loop = to_for(found[0].site.traversal, context.source_text, context.scope)
     for splat in found:
-        source, name = splat.source_value, f"`{splat.source_text}`"
-        if source.is_map and splat.role is not Role.SINGLE:
-            is_mistake = splat.site.each_steps and not enclosing_try(context)
-            reason = f"{name} is a map: a `for` visits its elements, but a splat doesn't"
-            return Refusal(reason, replace_node(context, new) if is_mistake else None)
-        if source.data is not None and splat.role is not Role.SINGLE:
-            is_bare = splat.role is Role.UNKNOWN and not splat.site.each_steps
-            is_optional = isinstance(call := unwrap(splat.site.source), Call) and call.name == "one"
-            if is_bare or is_optional or _may_be_untyped_null(source) or _try_tells_apart(context, source):
-                return Refusal(f"{name} may not be a list, and only a splat makes it one")
-    if enclosing_try(context) and _only_splat_fails(context, context.node):
+        if splat.role is Role.SINGLE:
+            continue
+        if splat.source_value.is_map:
+            return _refuse_map(splat, loop)
+        if _may_wrap_one_value(splat):
+            return Refusal(f"`{splat.source_text}` may not be a list, and only a splat makes it one")
+    if context.enclosing_try and _only_splat_fails(context, context.node):
         return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
-    is_assumed = any(each.role is Role.UNKNOWN and each.source_value.data is not None for each in found)
+
+    is_assumed = any(splat.role is Role.UNKNOWN and splat.source_value.data is not None for splat in found)
     remark = "if it's a list" if is_assumed else ""
-    changed = [not _stays_tuple(each) for each in found]
-    observer = find_observer(context, TypeChange(_depth(changed)))
-    exact = _outer_for(found[0]) if observer else new
-    return rewrite(context, exact, remark) if exact else _type_shows(observer)
+    observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
+    if observer is None:
+        return rewrite(context, loop, remark=remark)
+    if same_type := _outer_for(found[0]):
+        return rewrite(context, same_type, remark=remark)
+    return _type_shows(observer)
 
 
 def convert_to_splat(context: Context) -> Fix | Refusal | None:
     """Converts a `for` or a legacy splat to a full splat. Returns None if no splat does the same."""
-    node, text = context.node, context.source_text
+    node = context.node
+    if isinstance(node, For):
+        return _loop_to_splat(context, node)
     if isinstance(node, Traversal) and any(splat.site.is_legacy for splat in splats(context)):
-        new = to_full(node, text, context.scope, in_try=enclosing_try(context) is not None).text
-        return rewrite(context, new) if new else None
-    if not isinstance(node, For) or (new := from_for(node, text, context.scope)) is None:
-        return None
-    if is_over_one_value(node, context.scope):
-        repair = None if enclosing_try(context) else replace_node(context, new)
-        return Refusal(f"`{context.one_line_of(node.source)}` is a single object, not a list", repair)
-    sources = list(_loop_sources(context))
-    if any(_try_tells_apart(context, source) for source in sources):
-        return Refusal("The source may not be a list, and only a splat makes it one")
-    if (splat := parse_expression(f"({new})")) and _only_splat_fails(context, unwrap(splat)):
-        return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
-    changed = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
-    if observer := find_observer(context, TypeChange(_depth(changed))):
-        is_flat = context.value(node).each.type.kind in SCALARS
-        return rewrite(context, f"flatten({new})", "stays a tuple") if is_flat else _type_shows(observer)
-    if all(source.is_sequence or source.is_map for source in sources):
-        return rewrite(context, new)
-    return rewrite(context, new, "if it's a map" if new.startswith("values(") else "if it's a list")
+        converted = to_full(node, context.source_text, context.scope, in_try=context.enclosing_try is not None)
+        if converted.text:
+            return rewrite(context, converted.text)
+    return None
 
 
 def convert_to_legacy(context: Context) -> Fix | Refusal | None:
     """Converts a full splat to a legacy splat. Returns None if none does the same."""
-    new = to_legacy(context.node, context.source_text) if isinstance(context.node, Traversal) else None
+    if not isinstance(context.node, Traversal):
+        return None
+    new = to_legacy(context.node, context.source_text)
     return rewrite(context, new) if new else None
 
 
 def rewrite(context: Context, new: str, remark: str = "") -> Fix | Refusal:
     """Replaces a node by an expression with the same value."""
-    if not keeps_comments(context.placed.text_of(context.node), new):
+    if not keeps_comments(context.text, new):
         return Refusal("A comment would be lost", is_only_comment=not remark)
     return replace_node(context, new, remark=remark) or Refusal("The result wouldn't parse")
 
 
-def enclosing_try(context: Context) -> Call | None:
-    """Returns the innermost `try` or `can` around a node. There, the value also depends on whether the node fails."""
-    calls = (parent for parent in reversed(context.parents) if isinstance(parent, Call))
-    return next((call for call in calls if call.name in ("try", "can")), None)
+def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
+    new = from_for(loop, context.source_text, context.scope)
+    if new is None:
+        return None
+    if is_over_one_value(loop, context.scope):
+        repair = None if context.enclosing_try else replace_node(context, new)
+        return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
+    sources = list(_loop_sources(context))
+    if any(_try_tells_apart(context, source) for source in sources):
+        return Refusal("The source may not be a list, and only a splat makes it one")
+    splat = parse_expression(f"({new})")  # The parentheses allow line breaks.
+    if splat and _only_splat_fails(context, unwrap(splat)):
+        return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
+
+    # A splat of a tuple is a tuple, and so is `values(object)[*]`.
+    changed_levels = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
+    if observer := _observer(context, changed_levels):
+        if context.value().each.type.kind in SCALARS:
+            return rewrite(context, f"flatten({new})", remark="stays a tuple")  # `[for o in x : o.name] == []`
+        return _type_shows(observer)
+    if all(source.is_sequence or source.is_map for source in sources):
+        return rewrite(context, new)
+    return rewrite(context, new, remark="if it's a map" if new.startswith("values(") else "if it's a list")
+
+
+def _refuse_map(splat: Splat, loop: str) -> Refusal:
+    reason = f"`{splat.source_text}` is a map: a `for` visits its elements, but a splat doesn't"
+    if not splat.site.each_steps or splat.context.enclosing_try:
+        return Refusal(reason)  # `map[*]` and `try(map[*].a, [])` work, so there's nothing to repair.
+    return Refusal(reason, repair=replace_node(splat.context, loop))
+
+
+def _may_wrap_one_value(splat: Splat) -> bool:
+    """Returns whether a splat may be there to turn one value, or null, into a list."""
+    source = splat.source_value
+    if source.data is None:
+        return False  # `null[*]` becomes `[]`.
+    if splat.role is Role.UNKNOWN and not splat.site.each_steps:
+        return True  # `var.untyped[*]` has no other purpose.
+    match unwrap(splat.site.source):
+        case Call(name="one"):
+            return True  # `one(x)[*]` allows for the null of an empty `x`.
+    return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
 
 
 def _outer_for(splat: Splat) -> str | None:
     """Writes only the first splat of a traversal as a `for`, in a form whose type no code can tell from the splat's."""
-    context, site, source = splat.context, splat.site, splat.source_value
+    context = splat.context
+    source = splat.source_value
     name = next(free_names(context.node, context.scope.bound))
-    body = name + equivalent_steps(site.traversal, context.source_text, site.marker + 1, site.each_end)
-    rest = equivalent_steps(site.traversal, context.source_text, site.each_end)
+    body = name + splat.each_code
+    rest = equivalent_steps(splat.site.traversal, context.source_text, start=splat.site.each_end)
     if splat.role is Role.SINGLE:
         return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
+
     loop = f"[for {name} in {splat.source_code} : {body}]"
-    if _stays_tuple(splat) or (source.is_sequence and rest and not rest.lstrip().startswith("[*]")):
+    if _stays_tuple(splat):
         return loop + rest
-    # `tofu test` doesn't convert variables to their types in assertions, so a declared list may be a tuple there.
-    if source.type.kind not in (Kind.LIST, Kind.SET) or context.placed.blocks[0].type == "run":
+    if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):
+        return loop + rest  # `x.*.a[0]` takes one element, so the type of the list doesn't show.
+    if source.type.kind not in (Kind.LIST, Kind.SET):
         return None
-    is_exact = source.length or not find_observer(context, TypeChange(only_if_empty=True))
-    return f"tolist({loop}){rest}" if is_exact else None
+    if context.placed.blocks[0].type == "run":
+        return None  # `tofu test` doesn't convert variables in assertions, so a declared list may be a tuple there.
+    if not source.length and find_observer(context, TypeChange(only_if_empty=True)):
+        return None  # `x[*].name == var.names` holds if both are empty, but `tolist([])` has no element type.
+    return f"tolist({loop}){rest}"
 
 
 def _stays_tuple(splat: Splat) -> bool:
@@ -133,12 +167,15 @@ def _stays_tuple(splat: Splat) -> bool:
     return source.type.kind is Kind.TUPLE or (splat.role is Role.SINGLE and source.null is Nullness.NEVER)
 
 
-def _depth(changed: Sequence[bool]) -> int:
-    """Returns the innermost level of nested lists whose type changes, -1 if there's none."""
-    return max((level for level, is_changed in enumerate(changed) if is_changed), default=-1)
+def _observer(context: Context, changed_levels: Sequence[bool]) -> str | None:
+    """Returns an operation that notices if nested lists change their type. The levels start with the outermost."""
+    depths = [depth for depth, is_changed in enumerate(changed_levels) if is_changed]
+    if not depths:
+        return None
+    return find_observer(context, TypeChange(depth=max(depths)))
 
 
-def _type_shows(observer: str | None) -> Refusal:
+def _type_shows(observer: str) -> Refusal:
     return Refusal(f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}")
 
 
@@ -155,25 +192,32 @@ def _may_be_untyped_null(source: Value) -> bool:
 
 def _try_tells_apart(context: Context, source: Value) -> bool:
     """Returns whether the source may be a null, which makes a splat empty but makes `try` skip a `for`."""
-    match enclosing_try(context):
+    match context.enclosing_try:
         case None:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
-            return False
+            return False  # `try(x[*].a, [])` is empty either way.
     return not (source.is_sequence or source.is_map) or _may_be_untyped_null(source)
 
 
 def _only_splat_fails(context: Context, splat: Node) -> bool:
-    """Returns whether a splat may fail where its `for` works.
+    """Returns whether a splat may fail where its `for` works. The node of `context` is one of the two."""
+    if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
+        return True
+    return bool(context.value(splat).error) and not context.value().error
 
-    The results for a list need one type. An inner splat has another one if its source is a null object. In OpenTofu,
-    so does `x[*]["a"]` for an empty list of objects.
-    """
-    for site in splat_sites(splat) if isinstance(splat, Traversal) else ():
-        if site.outer and site.outer.source_value(context.scope).type.kind is not Kind.TUPLE:
-            source = site.source_value(context.scope)
-            indexed = [at for at, step in enumerate(site.each_steps) if isinstance(step, IndexStep)]
-            kinds = {apply_steps(source.each, site.each_steps[:at], context.scope).type.kind for at in indexed}
-            if source.is_single or source.is_map or kinds - {Kind.LIST, Kind.MAP}:
-                return True
-    return bool(context.value(splat).error) and not context.value(context.node).error
+
+def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:
+    """Returns whether an inner splat may give results of different types, which the outer one can't put in a list."""
+    if site.outer is None or site.outer.source_value(scope).type.kind is Kind.TUPLE:
+        return False
+    source = site.source_value(scope)
+    if source.is_single or source.is_map:
+        return True  # In `hosts[*].disk[*].size`, a null `disk` gives a shorter tuple.
+    for position, step in enumerate(site.each_steps):
+        if not isinstance(step, IndexStep):
+            continue
+        indexed = apply_steps(source.each, site.each_steps[:position], scope)
+        if indexed.type.kind not in (Kind.LIST, Kind.MAP):
+            return True  # In OpenTofu, `hosts[*].nics[*]["ip"]` has another type for an empty `nics`.
+    return False

@@ -10,11 +10,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import takewhile
 from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
+from splat_ls.module.module import Module
+from splat_ls.module.resolve import iterator_name
 from splat_ls.semantic.context import Context, contexts, splats
 from splat_ls.semantic.readers import readers
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
@@ -23,8 +24,6 @@ from splat_ls.syntax.nodes import (
     Call,
     Conditional,
     For,
-    FullSplatStep,
-    LegacySplatStep,
     ObjectItem,
     TemplateFor,
     Traversal,
@@ -38,7 +37,12 @@ _CONVERTING: Final = frozenset({"distinct", "setintersection", "setsubtract", "s
 """Functions that return the same kind of collection for any kind of argument."""
 
 _UNIFYING: Final = _CONVERTING | {"chunklist", "coalesce", "concat", "matchkeys"}
+"""Functions that convert their arguments, or the elements of those, to one type."""
+
 _ADDED_DEPTH: Final = {"element": -1, "one": -1, "chunklist": 1, "setproduct": 1}
+"""How many more levels of lists a function's result has than its argument."""
+
+_MAX_DEPTH: Final = 20
 
 
 @dataclass(frozen=True)
@@ -61,15 +65,17 @@ _Effects: TypeAlias = Iterator[tuple[Context, TypeChange] | str]
 
 def find_observer(context: Context, change: TypeChange) -> str | None:
     """Returns the name of an operation whose result may depend on a change to a node's type, None if there's none."""
-    waiting, seen = [(context, change)], set()
+    waiting = [(context, change)]
+    seen = set()
     while waiting:
         context, change = waiting.pop()
-        key = context.placed, context.span(), change
-        if key in seen or change.depth < 0 or _is_scalar(context.value(context.node)):
+        key = (context.placed, context.span(), change)
+        if key in seen or change.depth < 0 or _is_scalar(context.value()):
             continue
         seen.add(key)
-        # Locals that contain each other would nest without end.
-        for effect in _effects(context.outer, change) if change.depth < 20 else ["other code"]:
+        if change.depth >= _MAX_DEPTH:
+            return "other code"  # `x = [a[*].id, local.x]` would nest without end.
+        for effect in _effects(context.outer, change):
             if isinstance(effect, str):
                 return effect
             waiting.append(effect)
@@ -77,83 +83,156 @@ def find_observer(context: Context, change: TypeChange) -> str | None:
 
 
 def _effects(context: Context, change: TypeChange) -> _Effects:
+    """Yields the effects of a change on the code that uses a node directly."""
     if not context.parents:
         yield from _attribute_effects(context, change)
         return
-    node, parent = context.node, _parent(context)
+    node = context.node
+    parent = context.parent
     match parent.node:
         case Binary(operator="==" | "!=" as operator, left=left, right=right):
-            if _affects_equality(change, parent.value(right if node is left else left)):
+            other = right if node is left else left
+            if _affects_equality(change, parent.value(other)):
                 yield f"`{operator}`"
         case Conditional(yes=yes, no=no) if node is yes or node is no:
-            is_affected = _affects_unification(context, change, [parent.value(yes), parent.value(no)])
-            yield "the conditional" if is_affected else (parent, change)
+            if _affects_unification(context, change, [parent.value(yes), parent.value(no)]):
+                yield "the conditional"
+            else:
+                yield parent, change
         case Call() as call:
             yield from _call_effects(context, call, change)
         case Traversal():
             yield from _after_steps([parent], change)
         case For() | TemplateFor() as loop if node is loop.source:
-            uses = _uses(context, [context.placed], loop.value_name) if change.depth else ()
-            yield from ((use, change.nested(-1)) for use in uses if node.end <= use.node.start < loop.end)
+            for use in _uses(context.module, [context.placed], loop.value_name):
+                if node.end <= use.node.start < loop.end:
+                    yield use, change.nested(-1)
         case For(body=body, grouping=grouping) if node is body:
             yield parent, change.nested(2 if grouping else 1)
         case Tuple():
             yield parent, change.nested(1)
         case ObjectItem():
-            yield _parent(parent), change.nested(1)
+            yield parent.parent, change.nested(1)
 
 
-def _call_effects(context: Context, call: Call, change: TypeChange) -> _Effects:
-    name, result, is_first = call.name, _parent(context), context.node is call.arguments[0]
-    values = [result.value(argument) for argument in call.arguments]
-    if call.expand:
-        values[-1] = values[-1].each
-        change = change.nested(-1) if context.node is call.arguments[-1] else change
-    others = [value for value, argument in zip(values, call.arguments, strict=True) if argument is not context.node]
+def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+    """Yields the effects of a change to one argument of a call."""
+    name = call.name
+    result = argument.parent
+    if call.expand and argument.node is call.arguments[-1]:
+        change = change.nested(-1)  # In `concat(lists...)`, the elements are the arguments.
     if change.depth < 0:
         return
+    values = _argument_values(result, call)
+
     if name in ("contains", "index"):
-        compared = (change.nested(-1), values[-1]) if is_first else (change, values[0].each)
-        if _affects_equality(*compared):
-            yield f"`{name}`"
-    elif name == "flatten" or (name == "concat" and any(other.type.kind is Kind.TUPLE for other in others)):
-        # The result is a tuple either way. Only its elements can differ, and `flatten` keeps null lists.
-        if change.depth and not (_is_scalar(result.value(call).each) and values[0].each.null is Nullness.NEVER):
+        yield from _search_effects(argument, call, change)
+    elif name == "lookup":
+        yield from _lookup_effects(argument, call, change)
+    elif _returns_tuple_anyway(argument, call):
+        # Only the elements can differ. Scalars don't, but `flatten` keeps a null list as an element.
+        has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
+        if change.depth > 0 and not has_only_scalars:
             yield result, change
-    elif name == "one" and (result.value(call).is_sequence or (result.consumer and splats(_parent(result.outer)))):
+    elif name == "one" and _may_be_splatted(result):
         yield "`one`"  # The null that it returns for an empty list has a type, so a splat of it fails.
-    elif name == "lookup":  # The default is converted to the element type of a map, but not of an object.
-        is_affected = _affects_unification(context, change, [values[0].each, *values[2:]])
-        yield "`lookup`" if is_affected else (result, change.nested(-1 if is_first else 0))
-    elif name in _UNIFYING and _affects_unification(context, change, values):
+    elif name in _UNIFYING and _affects_unification(argument, change, values):
         yield f"`{name}`"
-    elif name in _CONVERTING and change.depth and change.only_if_empty:
-        yield f"`{name}`"  # It can fail to unify an untyped empty list with a list of collections.
-    elif name in _CONVERTING and not change.depth:
-        if not result.value(call).length:
-            yield result, TypeChange(only_if_empty=True)
-    elif name != "templatefile" and not ((known := signature(name)) and known.result.is_exact):
+    elif name in _CONVERTING:
+        yield from _conversion_effects(result, name, change)
+    elif not _has_fixed_type(name):
         yield result, change.nested(_ADDED_DEPTH.get(name, 0))
 
 
+def _argument_values(context: Context, call: Call) -> list[Value]:
+    """Returns the value of each argument; for one with `...`, that of any of its elements."""
+    values = [context.value(argument) for argument in call.arguments]
+    if call.expand:
+        values[-1] = values[-1].each
+    return values
+
+
+def _search_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+    """Follows a change into `contains(list, wanted)` or `index`, which compare each element with `==`."""
+    values = _argument_values(argument.parent, call)
+    if argument.node is call.arguments[0]:
+        is_affected = _affects_equality(change.nested(-1), other=values[-1])
+    else:
+        is_affected = _affects_equality(change, other=values[0].each)
+    if is_affected:
+        yield f"`{call.name}`"
+
+
+def _lookup_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+    """Follows a change into `lookup(map, key, default)`, which converts the default to the element type."""
+    result = argument.parent
+    values = _argument_values(result, call)
+    if _affects_unification(argument, change, [values[0].each, *values[2:]]):
+        yield "`lookup`"
+    elif argument.node is call.arguments[0]:
+        yield result, change.nested(-1)
+    else:
+        yield result, change
+
+
+def _conversion_effects(result: Context, name: str, change: TypeChange) -> _Effects:
+    """Follows a change into a function such as `toset`, which treats a list and a tuple alike."""
+    if change.depth == 0:
+        if not result.value().length:
+            yield result, TypeChange(only_if_empty=True)  # `toset([])` isn't a `set(string)`.
+    elif change.only_if_empty:
+        yield f"`{name}`"  # It can fail to unify an untyped empty list with a list of collections.
+    else:
+        yield result, change
+
+
+def _returns_tuple_anyway(argument: Context, call: Call) -> bool:
+    """Returns whether the result is a tuple, whatever the argument's type: `flatten(x)`, `concat(x, [1])`."""
+    if call.name != "concat":
+        return call.name == "flatten"
+    values = _argument_values(argument.parent, call)
+    others = [value for value, node in zip(values, call.arguments, strict=True) if node is not argument.node]
+    return any(other.type.kind is Kind.TUPLE for other in others)
+
+
+def _may_be_splatted(context: Context) -> bool:
+    """Returns whether a node is the source of a splat, or a list that may become one elsewhere."""
+    if context.value().is_sequence:
+        return True
+    return context.consumer is not None and bool(splats(context.outer.parent))
+
+
+def _has_fixed_type(function: str) -> bool:
+    if function == "templatefile":
+        return True  # We don't read templates, and take the result for a string.
+    known = signature(function)
+    return known is not None and known.result.is_exact
+
+
 def _attribute_effects(context: Context, change: TypeChange) -> _Effects:
-    module, name, blocks = context.module, context.placed.attribute.name, context.placed.blocks
+    """Yields the effects of a change to an attribute's whole value.
+
+    A reference reaches that value after some steps, such as the `.x` of `local.x`, so the change is nested as deep.
+    """
+    module = context.module
+    name = context.placed.attribute.name
+    blocks = context.placed.blocks
     block = blocks[-1]
     match block.type, block.labels, name:
         case "locals", _, _:
             yield from _after_steps(readers(module, f"local.{name}"), change.nested(1))
-        case _, labels, "for_each":
-            iterator = block.expression("iterator")
-            default = labels[0] if block.type == "dynamic" and labels else "each"
-            variable = iterator.name if isinstance(iterator, Variable) else default
-            yield from ((use, change) for use in _uses(context, attributes_in(block, blocks[:-1]), variable))
+        case _, _, "for_each":
+            iterator = iterator_name(block) if block.type == "dynamic" else "each"
+            for use in _uses(module, attributes_in(block, blocks[:-1]), iterator):
+                yield use, change
         case "module", (label,), _ if child := module.child(label):
-            if not expectation(module, context.placed).type.is_exact:
+            if not expectation(module, context.placed).type.is_exact:  # A declared type converts both alike.
                 yield from _after_steps(readers(child, f"var.{name}"), change.nested(1))
         case "resource", ("terraform_data", _), "triggers_replace":
-            yield "`triggers_replace`"
+            yield "`triggers_replace`"  # Another type replaces the resource.
         case "resource", ("terraform_data", label), "input":
-            steps = 3 if block.attribute("count") or block.attribute("for_each") else 2
+            has_key = block.attribute("count") or block.attribute("for_each")
+            steps = 3 if has_key else 2  # `.a[0].output` or `.a.output`
             yield from _after_steps(readers(module, f"terraform_data.{label}"), change.nested(steps))
 
 
@@ -161,49 +240,65 @@ def _after_steps(traversals: Iterable[Context], change: TypeChange) -> _Effects:
     """Yields the change to each traversal, given the change to its root. A splat passes it on."""
     for context in traversals:
         assert isinstance(context.node, Traversal)
-        steps = takewhile(lambda step: not isinstance(step, FullSplatStep | LegacySplatStep), context.node.steps)
-        left = change.nested(-len(list(steps)))
-        if left.depth >= 0:
-            wraps = any(not (each.site.each_steps or each.source_value.is_sequence) for each in splats(context))
-            yield context, left.nested(1) if wraps else left
+        found = splats(context)
+        steps_before_splat = found[0].site.marker if found else len(context.node.steps)
+        remaining = change.nested(-steps_before_splat)
+        if remaining.depth < 0:
+            continue
+        if any(not splat.site.each_steps and not splat.source_value.is_sequence for splat in found):
+            remaining = remaining.nested(1)  # `object[*]` wraps its source in a list.
+        yield context, remaining
 
 
-def _uses(context: Context, attributes: Iterable[PlacedAttribute], name: str) -> Iterator[Context]:
+def _uses(module: Module, attributes: Iterable[PlacedAttribute], name: str) -> Iterator[Context]:
     for placed in attributes:
-        for use in contexts(context.module, placed):
+        for use in contexts(module, placed):
             if isinstance(use.node, Variable) and use.node.name == name:
                 yield use
 
 
 def _affects_equality(change: TypeChange, other: Value) -> bool:
+    """Returns whether a change to one operand of `==` can change the result, given the other operand."""
     if change.depth < 0 or _is_scalar(other):
         return False
-    return change != TypeChange(only_if_empty=True) or not (other.length or other.type.kind is Kind.TUPLE)
+    if change == TypeChange(only_if_empty=True):
+        # No empty list equals `tolist(["a"])` or `[]`, whatever its element type.
+        return not other.length and other.type.kind is not Kind.TUPLE
+    return True
 
 
 def _affects_unification(context: Context, change: TypeChange, operands: Sequence[Value]) -> bool:
-    if change == TypeChange(only_if_empty=True) and context.value(context.node).each.type.kind is Kind.NUMBER:
+    """Returns whether a change to a node can change how some operands are converted to one type."""
+    if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
         if elements == {Kind.NUMBER, Kind.STRING}:
-            return False  # The result has strings, with or without the numbers.
+            return False  # `concat(x[*].port, var.names)` has strings, with or without the numbers.
     return not _are_uniform([operand.type for operand in operands])
 
 
 def _are_uniform(types: Sequence[Type]) -> bool:
     """Returns whether unifying types converts nothing but tuples to lists and objects to maps."""
-    types = [each for each in types if each.kind is not Kind.UNTYPED]
-    kinds = {kind for each in types for kind in each.kinds or [Kind.UNKNOWN]}
-    if kinds == {Kind.OBJECT} and all(each.shape and each.shape == types[0].shape for each in types):
-        return all(map(_are_uniform, zip(*[each.members or () for each in types], strict=True)))
-    if kinds and (kinds <= {Kind.LIST, Kind.TUPLE} or kinds <= {Kind.MAP, Kind.OBJECT} or kinds == {Kind.SET}):
-        inner = [(each.element or UNKNOWN_TYPE,) if each.members is None else each.members for each in types]
-        return _are_uniform([member for members in inner for member in members])
-    return len([each for each in types if each.members != ()]) <= 1 or (len(kinds) == 1 and kinds <= SCALARS)
+    typed = [type_ for type_ in types if type_.kind is not Kind.UNTYPED]
+    if not typed:
+        return True
+    kinds = {kind for type_ in typed for kind in type_.kinds or [Kind.UNKNOWN]}
+    shape = typed[0].shape
+    if kinds == {Kind.OBJECT} and shape and all(type_.shape == shape for type_ in typed):
+        by_attribute = zip(*map(_member_types, typed), strict=True)
+        return all(map(_are_uniform, by_attribute))
+    if kinds <= {Kind.LIST, Kind.TUPLE} or kinds <= {Kind.MAP, Kind.OBJECT} or kinds == {Kind.SET}:
+        return _are_uniform([member for type_ in typed for member in _member_types(type_)])
+    if len(kinds) == 1 and kinds <= SCALARS:
+        return True
+    nonempty = [type_ for type_ in typed if type_.members != ()]
+    return len(nonempty) <= 1  # In `on ? x : []`, only the `[]` is converted.
+
+
+def _member_types(type_: Type) -> tuple[Type, ...]:
+    if type_.members is None:
+        return (type_.element or UNKNOWN_TYPE,)
+    return type_.members
 
 
 def _is_scalar(value: Value) -> bool:
     return value.type.kind in SCALARS or value.type.kind is Kind.UNTYPED
-
-
-def _parent(context: Context) -> Context:
-    return Context(context.attribute, context.parents[-1], context.parents[:-1])

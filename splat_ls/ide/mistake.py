@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from typing import Final
 
 from splat_ls.evaluate.inference import UNEXPECTED_TYPE, Expectation, infer
-from splat_ls.fixes.conversions import enclosing_try
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.splat_sentence import WHOLE_MAP, own_source
 from splat_ls.lint.finding import Finding
@@ -96,7 +95,7 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
         return True
     failing = context.attribute.context_of(site.failure.node)
     between = failing.parents[len(context.parents) :]
-    return not any(isinstance(parent, Conditional) or parent is enclosing_try(failing) for parent in between)
+    return not any(isinstance(parent, Conditional) or parent is failing.enclosing_try for parent in between)
 
 
 def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:

@@ -49,7 +49,10 @@ def bracketed_steps(traversal: Traversal, text: str, start: int = 0, end: int | 
 
 def equivalent_steps(traversal: Traversal, text: str, start: int = 0, end: int | None = None) -> str:
     """Returns the steps `[start, end)` in today's spelling, but for legacy splats that would mean something else."""
-    written, index, end = "", start, len(traversal.steps) if end is None else end
+    if end is None:
+        end = len(traversal.steps)
+    written = ""
+    index = start
     while index < end:
         is_legacy = isinstance(traversal.steps[index], LegacySplatStep)
         stop = legacy_end(traversal.steps, index) if is_legacy else index + 1
@@ -85,10 +88,12 @@ def one_line(text: str) -> str:
     for previous, token in pairwise(lex(text, lenient=True)):
         gap = text[previous.end : token.start]
         if token.type == "NEWLINE":
-            written += "" if previous.type in ("LBRACE", "COMMA", "NEWLINE") else ","
+            if previous.type not in ("LBRACE", "COMMA", "NEWLINE"):
+                written += ","
             continue
         if "\n" in gap or previous.type == "NEWLINE":
-            written = written.removesuffix(",") if token.text in (")", "]", "}") else written
+            if token.text in (")", "]", "}"):
+                written = written.removesuffix(",")
             is_tight = previous.text in ("(", "[") or token.text.startswith((")", "]", ".", "[*"))
             gap = "" if is_tight else " "
         written += gap + re.sub(r"\r?\n\s*", " ", token.text)
