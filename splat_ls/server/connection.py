@@ -19,7 +19,12 @@ class Connection:
         self._protocol.set_writer(_Writer(send), include_headers=False)
 
     def receive(self, message: str) -> None:
-        self._protocol.handle_message(json.loads(message, object_hook=self._protocol.structure_message))
+        try:
+            structured = json.loads(message, object_hook=self._protocol.structure_message)
+        except json.JSONDecodeError as error:
+            self._protocol.reject_invalid_json(error)
+        else:
+            self._protocol.handle_message(structured)
 
 
 class _Writer:

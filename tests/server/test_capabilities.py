@@ -45,3 +45,11 @@ def test_related_information(tmp_path, is_supported):
     editor = Editor(tmp_path, text_document={"publishDiagnostics": {"relatedInformation": is_supported}})
     (finding,) = editor.open("main.tf", OLD + 'variable "m" {\n  type = map(any)\n}\n').findings
     assert ("relatedInformation" in finding) == is_supported
+
+
+def test_unknown_enumeration_values_are_ignored(tmp_path):
+    editor = Editor(tmp_path, text_document={"hover": {"contentFormat": ["html", "plaintext"]}})
+    file = editor.open("main.tf", "locals { a = var.m.*.a }")
+    at = file.text.index("*")
+    assert file.ask("hover", at)["contents"]["kind"] == "plaintext"
+    assert file.actions(at, triggerKind=9, only=["quickfix", "new"])

@@ -1,0 +1,50 @@
+"""Converts a client's JSON to LSP's types, and tolerates what the server doesn't know or use."""
+
+from __future__ import annotations
+
+from enum import Enum
+from typing import TYPE_CHECKING, TypeVar
+
+from lsprotocol import types
+from pygls.protocol import default_converter
+
+if TYPE_CHECKING:
+    from cattrs import Converter
+
+T = TypeVar("T")
+
+
+def lenient_converter() -> Converter:
+    """Returns pygls's converter, with hooks for enumerations, diagnostics and the client's capabilities."""
+    converter: Converter = default_converter()  # type: ignore[no-untyped-call]
+
+    def diagnostic(value: dict[str, object], _: object) -> types.Diagnostic:
+        """Only reads the range. Editors send back other servers' diagnostics, and an invalid one would fail."""
+        return types.Diagnostic(converter.structure(value["range"], types.Range), message="")
+
+    def text_document(value: dict[str, object], _: object) -> types.TextDocumentClientCapabilities:
+        """Only reads the capabilities that are used. Converters for all of them would take 40 ms to build."""
+
+        def read(key: str, kind: type[T]) -> T | None:
+            return converter.structure(value[key], kind) if value.get(key) else None
+
+        return types.TextDocumentClientCapabilities(
+            hover=read("hover", types.HoverClientCapabilities),
+            code_action=read("codeAction", types.CodeActionClientCapabilities),
+            publish_diagnostics=read("publishDiagnostics", types.PublishDiagnosticsClientCapabilities),
+        )
+
+    converter.register_structure_hook(types.Diagnostic, diagnostic)
+    converter.register_structure_hook(types.TextDocumentClientCapabilities, text_document)
+    for lsp_type in types.ALL_TYPES_MAP.values():
+        if isinstance(lsp_type, type) and issubclass(lsp_type, Enum):
+            converter.register_structure_hook(lsp_type, _member_or_value)
+    return converter
+
+
+def _member_or_value(value: object, enumeration: type[Enum]) -> object:
+    """Keeps a value from a newer version of the protocol as it is. LSP's section "Enumerations" forbids failing."""
+    try:
+        return enumeration(value)
+    except ValueError:
+        return value
