@@ -43,6 +43,13 @@ async function openPage(link, without = "nothing") {
 const editorOf = (opened) => opened.getByRole("textbox", { name: "Terraform code" });
 const splat = (opened, code) => opened.locator(".cm-line", { hasText: code }).locator(".splat");
 
+test("`npm start` only listens on loopback", async (context) => {
+  const server = spawn("npm", ["start", "--silent"], { cwd: web, env: { ...process.env, NO_COLOR: "1" } });
+  context.after(() => server.stdin.end()); // esbuild stops when its input ends.
+  const [banner] = await once(server.stderr.setEncoding("utf8"), "data");
+  assert.deepEqual(banner.match(/(?<=http:\/\/).*(?=:\d+)/g), ["127.0.0.1"]);
+});
+
 test("the page opens on a splat, with its value", async () => {
   await page.locator("#here", { hasText: "The id of each of the 2 elements" }).waitFor();
   await page.locator("#here pre", { hasText: '["i-1", "i-2"]' }).waitFor();
