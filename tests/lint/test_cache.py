@@ -42,8 +42,9 @@ def workspace_of(files):
 def published(workspace, cache):
     path = ROOT + "main.tf"
     module = workspace.module(path)
-    found = in_file(cache.check(workspace.tree(path), module, Settings()))
-    return [(each, each.origin and locate(module, each.origin)) for each in found]
+    found, unchecked = cache.check(workspace.tree(path), module, Settings())
+    assert not unchecked
+    return [(finding, finding.origin and locate(module, finding.origin)) for finding in in_file(found)]
 
 
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)

@@ -120,7 +120,7 @@ class Editor:
         """Waits for messages that the server sends by itself."""
         while not condition():
             self._heard.clear()
-            await self._heard.wait()
+            await asyncio.wait_for(self._heard.wait(), 60)
 
     def _send(self, message: Mapping[str, Json]) -> None:
         self._connection.receive(json.dumps({"jsonrpc": "2.0", **message}))
@@ -182,6 +182,10 @@ class File:
             changes.append({"range": self.range(start, end), "text": new})
             self.text = self.text[:start] + new + self.text[end:]
         self.change(changes)
+
+    def replace(self, old: str, new: str) -> None:
+        start = self.text.index(old)
+        self.edit((start, start + len(old), new))
 
     def change(self, changes: list[Json]) -> None:
         self.version += 1

@@ -27,7 +27,9 @@ def test_code_actions(tmp_path, support, preferred):
 
 @pytest.mark.parametrize("is_supported", [True, False])
 def test_disabled_actions(tmp_path, monkeypatch, is_supported):
-    monkeypatch.setattr("splat_ls.server.session.actions", lambda *_: [Action("Convert", REWRITE, {}, disabled="No")])
+    monkeypatch.setattr(
+        "splat_ls.server.code_actions.actions", lambda *_, **__: [Action("Convert", REWRITE, {}, disabled="No")]
+    )
     editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "disabledSupport": is_supported}})
     expected = [{"title": "Convert", "kind": REWRITE, "disabled": {"reason": "No"}}] if is_supported else []
     assert editor.open("main.tf", OLD).actions(STAR) == expected

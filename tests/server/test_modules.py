@@ -127,8 +127,10 @@ def test_a_deleted_folder_takes_everything_with_it(editor: Editor, tmp_path: Pat
     assert editor.codes("m/old.tf") == ["legacy-splat"]
     (tmp_path / "m").rename(tmp_path / "n")
     editor.file_changed("m", "n")
-    assert main.codes == editor.codes("m/old.tf") == []
+    assert editor.codes("m/old.tf") == []
+    assert main.codes == ["unknown-attribute"], "the open file is all that's left of the module"
     new.close()
+    assert main.codes == []
     main.edit((call.index("./m"), call.index("./m") + 3, "./n"))
     assert main.codes == ["map-splat"]
 
@@ -191,3 +193,16 @@ output "hosts" { value = templatefile("hosts.tftpl", { all = aws_eip.a }) }
     (action,) = file.actions(0)
     assert (action["title"], len(action["edit"]["changes"])) == ("Update all 2 references to `aws_eip.a`", 2)
     assert "{ all = [for k in var.zones : aws_eip.a[k]] }" in file.after(action)
+
+
+async def test_requests_are_answered_between_blocks(tmp_path, monkeypatch):
+    monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}})
+    file = editor.open("main.tf", USE + OLD + BLOCK)
+    assert file.ask("hover", file.text.index("*"))
+    assert editor.published == []
+
+    # The check is abandoned after the output, whose result this edit changes.
+    file.replace(BLOCK, COUNTED)
+    await editor.until(lambda: editor.published)
+    assert (file.checked, file.codes) == (2, [*WRONG, "legacy-splat"])

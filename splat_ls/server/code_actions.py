@@ -1,0 +1,103 @@
+"""Answers requests for code actions. No action edits installed code, or breaks another module through a link."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from lsprotocol import types
+
+from splat_ls.ide.code_actions import Action, actions
+from splat_ls.module.file_names import module_folder
+from splat_ls.module.module import Module
+from splat_ls.server import to_lsp
+from splat_ls.server.file import File, Files
+from splat_ls.server.to_lsp import capability
+from splat_ls.text.span import Span
+from splat_ls.workspace.files import file_key
+from splat_ls.workspace.links import shared_outside, with_portable_fixes
+from splat_ls.workspace.walk import is_downloaded
+from splat_ls.workspace.workspace import Workspace
+
+_NOT_PORTABLE: Final = "This edits a linked file, and could break another module that uses it"
+
+
+class CodeActions:
+    def __init__(self, workspace: Workspace, files: Files, client: types.ClientCapabilities) -> None:
+        self._workspace = workspace
+        self._files = files
+        self._client = client
+        self._is_shared: dict[str, bool] = {}  # By path.
+
+    def invalidate(self) -> None:
+        """Forgets which files are linked."""
+        self._is_shared.clear()
+
+    def find(self, file: File, params: types.CodeActionParams) -> list[types.CodeAction]:
+        """Returns the actions for the selection or, if there are none, for the diagnostics in the request.
+
+        Neovim sends those of the whole line.
+        """
+        context = params.context
+        # Finding links means listing the repository. That's too slow for the request that follows each cursor move.
+        if context.only or context.trigger_kind is not types.CodeActionTriggerKind.Automatic:
+            self.invalidate()
+        for range_ in (params.range, *(diagnostic.range for diagnostic in context.diagnostics)):
+            found = self._actions(file, file.mapper.span(range_), context.only or ())
+            if offered := [self._convert(action, file) for action in found if self._can_offer(action)]:
+                return offered
+        return []
+
+    def _actions(self, file: File, span: Span, only: Sequence[str]) -> Iterator[Action]:
+        """Yields the actions for a span. One that edits a linked file must also be offered in an empty module."""
+        findings = file.findings()
+        tests = self._workspace.tests(module_folder(file.path))
+        actions_in = partial(actions, file.path, file.tree, span=span, only=only)
+        found = actions_in(file.module, findings, tests=tests)
+        shared = self._shared({path for action in found for path in action.edits})
+
+        portable: list[Action] = []
+        if file.path in shared:
+            findings = tuple(with_portable_fixes(findings, file.tree, self._workspace.settings(file.path)))
+            found = actions_in(file.module, findings, tests=tests)
+            portable = actions_in(Module.of({}), findings)
+
+        for action in found:
+            if shared.isdisjoint(action.edits):
+                yield action
+            elif same := next((other for other in portable if other.edits == action.edits), None):
+                yield same  # Its title says what it assumes: "(if `x` is a list)".
+            else:
+                yield replace(action, edits={}, disabled=_NOT_PORTABLE)
+
+    def _shared(self, paths: Collection[str]) -> set[str]:
+        """Returns the files of one module that another module may use through a link."""
+        unknown = [path for path in paths if path not in self._is_shared]
+        shared = shared_outside(unknown)
+        self._is_shared.update({path: path in shared for path in unknown})
+        return {path for path in paths if self._is_shared[path]}
+
+    def _can_offer(self, action: Action) -> bool:
+        """Returns whether the client supports an action, and it edits no installed file.
+
+        Minimal clients, such as CodeMirror's, declare nothing about code actions and still expect literals.
+        """
+        support = capability(self._client, "text_document.code_action")
+        if support and not support.code_action_literal_support:
+            return False
+        if action.disabled:
+            return bool(support and support.disabled_support)
+        return not any(is_downloaded(file_key(path)) for path in action.edits)
+
+    def _convert(self, action: Action, file: File) -> types.CodeAction:
+        diagnostic = None
+        if action.finding:
+            origin = self._files.origin(file.module, action.finding)
+            diagnostic = to_lsp.diagnostic(action.finding, file.mapper, origin)
+        changes = []
+        for path, edits in action.edits.items():
+            document = self._files.get(self._workspace.open_path(path) or path)  # It can be open through another link.
+            changes.append((document.mapper, edits))
+        return to_lsp.code_action(action, diagnostic, to_lsp.workspace_edit(changes, self._client), self._client)

@@ -1,0 +1,69 @@
+"""Messages that the editor shows to its user."""
+
+from __future__ import annotations
+
+import logging
+import traceback
+from collections.abc import Callable
+
+from lsprotocol import types
+
+from splat_ls.lint.checker import Unchecked
+from splat_ls.text.document import Document
+from splat_ls.text.markup import visible
+
+logger = logging.getLogger(__name__)
+
+
+class Notices:
+    """Warnings come up again with every check, so each is shown once. Those that are queued share one message."""
+
+    def __init__(self, send: Callable[[types.ShowMessageParams], object]) -> None:
+        self._send = send
+        self._seen: set[str | tuple[str, str]] = set()
+        self._queue: list[str] = []
+
+    def show(self, kind: types.MessageType, text: str) -> None:
+        """Shows a message now. VS Code would make a link of `[…](…)`, which can be from somebody else's files."""
+        text = visible(text).replace("](", "] (")
+        self._send(types.ShowMessageParams(kind, f"splat-ls: {text}"))
+
+    def flush(self) -> None:
+        """Shows the queued warnings."""
+        if self._queue:
+            self.show(types.MessageType.Warning, " ".join(self._queue))
+            self._queue.clear()
+
+    def add_warning(self, text: str) -> None:
+        if self._is_new(text):
+            self._queue.append(text)
+
+    def add_crash(self, consequence: str, error: Exception) -> None:
+        """Queues a warning about a bug of ours. `consequence` starts the sentence: "main.tf isn't checked"."""
+        text = f"{consequence} because of an internal error ({type(error).__name__})."
+        if self._is_new(text):
+            self._queue.append(text)
+            _log_crash(text, error)
+
+    def add_unchecked(self, path: str, document: Document, attribute: Unchecked) -> None:
+        """Queues a warning about an attribute, once for each file and reason: its line changes as the user types."""
+        if not self._is_new((path, attribute.reason)):
+            return
+        text = f"{path}:{document.line_at(attribute.offset) + 1}: {attribute.reason}."
+        if attribute.crash:
+            _log_crash(text, attribute.crash)
+        else:
+            logger.warning("%s", text)
+        if not attribute.is_partly_checked:
+            self._queue.append(text)
+
+    def _is_new(self, key: str | tuple[str, str]) -> bool:
+        if key in self._seen:
+            return False
+        self._seen.add(key)
+        return True
+
+
+def _log_crash(text: str, error: Exception) -> None:
+    """Logs a traceback without the error's own text, which may quote a secret."""
+    logger.error("%s Traceback:\n%s", text, "".join(traceback.format_tb(error.__traceback__)))

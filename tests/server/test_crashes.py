@@ -1,0 +1,58 @@
+"""A bug of ours costs as little as possible, and the user is told once."""
+
+from __future__ import annotations
+
+import pytest
+
+from splat_ls.syntax.parser import parse_expression
+from tests.server.editor import Editor
+from tests.workspace.support import write
+
+TEXT = "locals {\n  old = var.m.*.a\n  bad = var.crash[*].a\n}\n"
+REASON = "This value isn't checked because of an internal error (OverflowError)."
+
+
+@pytest.fixture(autouse=True)
+def no_errors(monkeypatch, caplog):
+    """Plants a bug in the parser. Its traceback must be logged, but not its text."""
+
+    def parse(text, *arguments):
+        if "var.crash" in text:
+            raise OverflowError(text)
+        return parse_expression(text, *arguments)
+
+    monkeypatch.setattr("splat_ls.syntax.items.parse_expression", parse)
+    yield
+    log = "".join(record.getMessage() for record in caplog.get_records("call"))
+    assert "raise OverflowError" in log
+    assert "var.crash" not in log
+
+
+def test_other_attributes_keep_their_findings_and_fixes(tmp_path):
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", TEXT)
+    assert file.codes == ["legacy-splat"]
+    assert "var.m[*].a" in file.after(file.actions(TEXT.index("*"))[0])
+    file.replace("  old = var.m.*.a\n", "")
+    assert file.codes == []
+    assert editor.messages == [f"splat-ls: {tmp_path / 'main.tf'}:3: {REASON}"]
+
+
+async def test_the_rest_of_the_workspace_is_fixed(tmp_path):
+    write(tmp_path, {"a/main.tf": TEXT, "b/main.tf": TEXT.replace("crash", "fine")})
+    editor = Editor(tmp_path)
+    await editor.run("splat-ls.fixAllInWorkspace")
+    assert len(editor.edits[0]["changes"]) == 2
+    assert editor.messages == [f"splat-ls: {tmp_path / 'a/main.tf'}:3: {REASON}"]
+
+
+def test_a_crash_outside_of_the_checker_leaves_no_stale_findings(tmp_path):
+    editor = Editor(tmp_path)
+    good = "locals { old = var.m.*.a }\n"
+    bad = 'module "m" { source = var.crash }\n'
+    file = editor.open("main.tf", good)
+    file.replace(good, bad)
+    assert file.codes == []
+    assert "main.tf isn't checked because of an internal error" in editor.messages[0]
+    file.replace(bad, good)
+    assert file.codes == ["legacy-splat"]
