@@ -9,7 +9,7 @@ from typing import Final
 
 import click
 
-from splat_ls.cli.report import relative_path
+from splat_ls.workspace.patterns import relative_path
 
 _ESCAPES: Final = {**{ord(mark): f"\\{mark}" for mark in '"\\'}, 9: "\\t", 10: "\\n", 13: "\\r"}
 

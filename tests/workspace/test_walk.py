@@ -36,17 +36,31 @@ def git(folder: Path, *arguments: str) -> None:
 def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Returns a repository of somebody who ignores `*.local.tf` everywhere."""
     folder = tmp_path / "repository"
-    write(tmp_path, {"home/.config/git/ignore": "*.local.tf\n", "repository/x.local.tf": ""})
+    write(tmp_path, {"home/.config/git/ignore": "*.local.tf\n"})
+    folder.mkdir()
     monkeypatch.setenv("HOME", str(tmp_path / "home"))
     monkeypatch.delenv("XDG_CONFIG_HOME", raising=False)
     git(folder, "init", "-q")
     return folder
 
 
+@pytest.fixture(params=["works", "is missing", "refuses"])
+def any_git(request: pytest.FixtureRequest, repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    if request.param == "is missing":
+        monkeypatch.setenv("PATH", "")
+    elif request.param == "refuses":
+        git(repository, "config", "core.repositoryformatversion", "99")
+
+
+@pytest.mark.usefixtures("any_git")
 @pytest.mark.parametrize(
     ("ignore_files", "ignored"),
     [
         ({}, set()),
+        ({".gitignore": "b.tf\n!/m/\n**/build/**\n"}, {"m/deep/b.tf", "build/a.tf", "m/build/a.tf"}),
+        ({".gitignore": "\ufeffoverride.tf\r\n[z-a]\r\n./m\r\n"}, {"override.tf"}),
+        ({".gitignore": "*\n!*/\n!a.tf\n"}, {"override.tf", "m/deep/b.tf"}),
+        ({".gitignore": "build/\n!build/a.tf\n"}, {"build/a.tf", "m/build/a.tf"}),
         ({".gitignore": "build/\n"}, {"build/a.tf", "m/build/a.tf"}),
         ({".gitignore": "build\n", "m/.gitignore": "!build\n"}, {"build/a.tf"}),
         ({".gitignore": "/m/*\n!/m/deep/\n"}, {"m/a.tf", "m/build/a.tf"}),
@@ -59,7 +73,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_files_that_git_ignores(repository: Path, ignore_files: dict[str, str], ignored: set[str]) -> None:
     write(repository, dict.fromkeys(FILES, "") | ignore_files)
     assert set(walked(repository)) == {*FILES} - ignored
-    assert {*walked(repository, with_ignored=True)} == {*FILES, "x.local.tf"}
+    assert {*walked(repository, with_ignored=True)} == {*FILES}
 
 
 def test_tracked_files_are_never_ignored(repository: Path) -> None:
@@ -70,6 +84,7 @@ def test_tracked_files_are_never_ignored(repository: Path) -> None:
     assert walked(repository) == ["é ü.tf", "build/a.tf"]
 
 
+@pytest.mark.usefixtures("any_git")
 def test_a_folder_that_git_ignores_is_checked_if_somebody_asks_for_it(repository: Path) -> None:
     write(
         repository, {".gitignore": "build/\nm/a.tf\n", "build/a.tf": "", "build/x/b.tf": "", "m/a.tf": "", "m/b.tf": ""}
@@ -93,10 +108,15 @@ def test_repositories_in_a_repository_have_their_own_say(repository: Path) -> No
     assert walked(repository / "module") == ["c.tf"]
 
 
-def test_without_git_nothing_is_ignored(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    write(repository, {".gitignore": "a.tf\n", "a.tf": ""})
-    monkeypatch.setenv("PATH", "")
-    assert walked(repository) == ["a.tf", "x.local.tf"]
+@pytest.mark.usefixtures("any_git")
+def test_repositories_below_a_plain_folder(repository: Path) -> None:
+    write(repository, {".gitignore": "a.tf\n", "a.tf": "", "b.tf": ""})
+    assert walked(repository.parent) == ["repository/b.tf"]
+
+
+def test_global_settings_of_git_count(repository: Path) -> None:
+    write(repository, {"a.tf": "", "x.local.tf": ""})
+    assert walked(repository) == ["a.tf"]
 
 
 def test_folders_that_cannot_be_listed_are_named(tmp_path: Path) -> None:

@@ -10,9 +10,10 @@ from typing import Final
 
 from click import format_filename
 
-from splat_ls.cli.report import Report, relative_path, repository
+from splat_ls.cli.report import Report, repository
 from splat_ls.lint.settings import Severity
 from splat_ls.text.markup import visible
+from splat_ls.workspace.patterns import relative_path
 
 _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 

@@ -13,10 +13,11 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from splat_ls import __version__
-from splat_ls.cli.report import HELP_URL, Region, Report, fingerprints, relative_path, repository
+from splat_ls.cli.report import HELP_URL, Region, Report, fingerprints, repository
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
+from splat_ls.workspace.patterns import relative_path
 
 _SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
 _LEVELS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}

@@ -1,0 +1,63 @@
+"""Globs in the syntax of `.gitignore`."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from functools import cache
+
+
+class Patterns:
+    """Globs that are relative to a folder. As in Git, invalid ones match nothing."""
+
+    def __init__(self, folder: str, lines: Iterable[str]) -> None:
+        # The import takes 30 ms, and checking a single file doesn't need it.
+        from pathspec import GitIgnoreSpec  # noqa: PLC0415
+
+        self._folder = folder
+        self._globs: list[tuple[str, GitIgnoreSpec]] = []
+        for line in lines:
+            with suppress(ValueError, re.error):
+                self._globs.append((line, GitIgnoreSpec.from_lines([line])))
+        self._all = GitIgnoreSpec.from_lines(line for line, _ in self._globs)
+
+    def excludes(self, path: str) -> bool:
+        """Returns whether a path or a folder above it is excluded. A folder's path ends in a slash."""
+        return self._all.match_file(self._relative(path))
+
+    def excludes_entry(self, path: str) -> bool | None:
+        """Returns whether the last glob that matches the path itself excludes it, or None if there's none.
+
+        Git decides at each level of folders, so `!build/` says nothing about `build/a.tf`. For pathspec, it would.
+        """
+        relative = self._relative(path)
+        parent = relative[: relative.rstrip("/").rfind("/") + 1]
+        for line, glob in reversed(self._globs):
+            if "/" not in line.rstrip("/ "):
+                is_excluded = glob.check_file(relative.removeprefix(parent)).include
+            elif "**" in line or glob.check_file(parent).include is None:
+                is_excluded = glob.check_file(relative).include
+            else:
+                continue
+            if is_excluded is not None:
+                return is_excluded
+        return None
+
+    def _relative(self, path: str) -> str:
+        relative = relative_path(path, self._folder)
+        return f"{relative}/" if path.endswith(os.sep) else relative
+
+
+@cache
+def exclude_patterns(folder: str, globs: tuple[str, ...]) -> Patterns:
+    """Compiles the setting `exclude`. Unlike Git, it takes `./vendor` for `/vendor`."""
+    return Patterns(folder, [re.sub(r"^(!?)\./", r"\1/", glob) for glob in globs])
+
+
+def relative_path(path: str, folder: str) -> str:
+    """Returns a path as seen from `folder`, with slashes on every system."""
+    with suppress(ValueError):  # On Windows, it can be on another drive.
+        path = os.path.relpath(path, folder)
+    return path.replace(os.sep, "/")
