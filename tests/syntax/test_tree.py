@@ -101,6 +101,7 @@ def test_an_open_brace_does_not_swallow_the_next_block() -> None:
     [
         '  x = 1\n  dynamic "d" {\n    x = 2\n}\n  y = 1\n',
         "  x = <<EOT\n{\n  a\n}\nEOT\n  y = 1\n",
+        "  x = <<EOT\n}\nEOT\n  y = 1\n",
         "  x = 1 # {\n  y = 1\n",
     ],
 )
@@ -117,3 +118,8 @@ def test_typing_in_a_long_value_does_not_keep_every_version() -> None:
         tree = tree.edited(TextEdit(Span(16, 16), "x"))
         assert [placed.attribute.value is not None for placed in tree.sections[0].attributes()] == [True]
     assert sum(isinstance(each, Traversal) for each in gc.get_objects()) - known < 3000
+
+
+def test_a_comment_in_a_header_is_no_label():
+    (section,) = Tree.of('resource /* "old" */ "a" /* b */ c "" {}').sections
+    assert section.block.labels == ("a", "c", "")
