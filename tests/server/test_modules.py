@@ -176,7 +176,11 @@ def test_callers_are_checked_while_a_child_module_is_open(editor, tmp_path):
     assert editor.codes("root/a.tf") == ["map-splat"]
     write(tmp_path, {"new/a.tf": call % ("child", "[*].id") + OLD})
     editor.file_changed("new")
+    assert editor.codes("new/a.tf") == ["map-splat"], "a closed caller's style is beside the point"
+    sibling = editor.open("new/b.tf", "")
     assert editor.codes("new/a.tf") == ["map-splat", "legacy-splat"]
+    sibling.close()
+    assert editor.codes("new/a.tf") == ["map-splat"]
     child.close()
     assert not any(editor.findings.values())
 
