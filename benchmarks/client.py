@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import json
+import os
 import subprocess
 from pathlib import Path
-from time import perf_counter
+from queue import Queue
+from threading import Thread
+from time import perf_counter, sleep
 from typing import Any
 
 from benchmarks.process import SPLAT_LS
@@ -14,29 +17,33 @@ from benchmarks.process import SPLAT_LS
 class Client:
     """An editor with one file."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, root: Path) -> None:
         command = [*SPLAT_LS, "serve"]
-        self._process = subprocess.Popen(command, cwd=path.parent, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self._process = subprocess.Popen(command, cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._path = path
+        self._root = root
         self._version = 0
+        self._requests = 0
+        self._received: Queue[bytes] = Queue()
+        self._reader = Thread(target=self._read)
+        self._reader.start()
 
     def __enter__(self) -> Client:  # noqa: PYI034  (It isn't for subclasses.)
         return self
 
     def __exit__(self, *_: object) -> None:
         self._process.kill()
+        self._reader.join()
         self._process.communicate()
 
     def open(self) -> None:
         """Initializes the server, opens the file and waits for its findings."""
         params = {
-            "rootUri": self._path.parent.as_uri(),
-            "capabilities": {"textDocument": {"publishDiagnostics": {"versionSupport": True}}},
+            "rootUri": self._root.as_uri(),
+            "capabilities": {"textDocument": {"publishDiagnostics": {"relatedInformation": True}}},
             "initializationOptions": {"diagnostics": {"delay": 0}},
         }
-        self._send({"id": 1, "method": "initialize", "params": params})
-        while self._read().get("id") != 1:
-            pass
+        self._request("initialize", params)
         self._send({"method": "initialized", "params": {}})
         document = {**self._document, "languageId": "terraform", "text": self._path.read_text("utf-8")}
         self._send({"method": "textDocument/didOpen", "params": {"textDocument": document}})
@@ -52,6 +59,25 @@ class Client:
         self._wait_for_findings()
         return perf_counter() - begun
 
+    def hover(self, line: int, column: int) -> float:
+        """Returns the seconds until a hover is answered."""
+        params = {"textDocument": self._document, "position": {"line": line, "character": column}}
+        begun = perf_counter()
+        self._request("textDocument/hover", params)
+        return perf_counter() - begun
+
+    def wait_until_idle(self) -> None:
+        before = None
+        while (now := self.cpu_seconds) != before:
+            before = now
+            sleep(0.1)
+
+    @property
+    def cpu_seconds(self) -> float:
+        fields = Path(f"/proc/{self._process.pid}/stat").read_text("utf-8").rpartition(")")[2].split()
+        user_ticks, system_ticks = fields[11:13]
+        return (int(user_ticks) + int(system_ticks)) / os.sysconf("SC_CLK_TCK")
+
     @property
     def peak_megabytes(self) -> float:
         status = Path(f"/proc/{self._process.pid}/status").read_text("utf-8")
@@ -62,7 +88,13 @@ class Client:
         return {"uri": self._path.as_uri(), "version": self._version}
 
     def _wait_for_findings(self) -> None:
-        while not self._document.items() <= self._read().get("params", {}).items():
+        while not self._document.items() <= self._receive().get("params", {}).items():
+            pass
+
+    def _request(self, method: str, params: object) -> None:
+        self._requests += 1
+        self._send({"id": self._requests, "method": method, "params": params})
+        while self._receive().get("id") != self._requests:
             pass
 
     def _send(self, message: dict[str, object]) -> None:
@@ -71,10 +103,18 @@ class Client:
         self._process.stdin.write(b"Content-Length: %d\r\n\r\n%s" % (len(body), body))
         self._process.stdin.flush()
 
-    def _read(self) -> Any:
+    def _receive(self) -> Any:
+        message = json.loads(self._received.get(timeout=120))
+        if "error" in message:
+            raise SystemExit(f"A request failed: {message['error']}")
+        return message
+
+    def _read(self) -> None:
+        """Reads all the time, because a server that waits on a full pipe would seem idle."""
         assert self._process.stdout
         length = 0
-        while line := self._process.stdout.readline().strip():
+        for line in self._process.stdout:
             if line.lower().startswith(b"content-length:"):
                 length = int(line.split(b":")[1])
-        return json.loads(self._process.stdout.read(length))
+            elif not line.strip():
+                self._received.put(self._process.stdout.read(length))

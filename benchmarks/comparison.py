@@ -39,11 +39,16 @@ def compare(folder: Path, limit: int | None) -> Iterator[Sequence[str]]:
     }
     yield "Tool", "Version", *groups, "Median time per module"
     for name, program, arguments, reported in _TOOLS:
-        if shutil.which(program[0]):
-            version = re.findall(r"\d+\.\d+\.\d+", run([*program, "--version"], folder).output)[0]
-            runs = [[run([*program, *arguments], each, (0, reported)) for each in group] for group in groups.values()]
-            counts = (f"{sum(each.status != 0 for each in group)} of {len(group)}" for group in runs)
-            yield f"`{name}`", version, *counts, f"{median(each.seconds for group in runs for each in group):.2f} s"
+        if not shutil.which(program[0]):
+            continue
+        version = re.findall(r"\d+\.\d+\.\d+", run([*program, "--version"], folder).output)[0]
+        scores = []
+        seconds = []
+        for modules in groups.values():
+            results = [run([*program, *arguments], module, statuses=(0, reported)) for module in modules]
+            scores.append(f"{sum(result.status == reported for result in results)} of {len(modules)}")
+            seconds += [result.seconds for result in results]
+        yield f"`{name}`", version, *scores, f"{median(seconds):.2f} s"
 
 
 def _test_suite_modules() -> list[str]:
@@ -65,6 +70,6 @@ def _prepare(folder: Path, text: str) -> Path:
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(content, "utf-8")
     for engine in filter(shutil.which, _ENGINES):
-        run([engine, "get"], folder, (0, 1))  # Some mistakes already fail here.
-        run([engine, "plan", "-input=false"], folder, (1,))
+        run([engine, "get"], folder, statuses=(0, 1))  # Some mistakes already fail here.
+        run([engine, "plan", "-input=false"], folder, statuses=(1,))
     return folder

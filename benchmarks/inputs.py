@@ -1,0 +1,39 @@
+"""Generated modules. Each function writes code of a given size into a new folder."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+MODULE_LINES = 1000
+
+
+def one_file(folder: Path, lines: int) -> None:
+    """Repeats `stage.tf`. Each copy gets names of its own, also across folders."""
+    template = Path(__file__).with_name("stage.tf").read_text("utf-8") + "\n"
+    copies = max(round(lines / template.count("\n")), 1)
+    _write(folder, "".join(template.replace("NN", f"{folder.name}_{copy}") for copy in range(copies)))
+
+
+def many_modules(folder: Path, lines: int) -> None:
+    for number in range(lines // MODULE_LINES):
+        one_file(folder / str(number), MODULE_LINES)
+
+
+def findings_with_readers(folder: Path, findings: int) -> None:
+    """Puts all findings into one local, so that each fix could affect every reader."""
+    resource = 'resource "terraform_data" "keyed" {\n  for_each = toset(["a", "b"])\n}\n'
+    items = "".join(f"    k{number} = terraform_data.keyed[*].id\n" for number in range(findings))
+    readers = "".join(f'output "o{number}" {{ value = local.ids.k{number} }}\n' for number in range(findings))
+    _write(folder, f"{resource}locals {{\n  ids = {{\n{items}  }}\n}}\n{readers}")
+
+
+def chain_of_locals(folder: Path, length: int) -> None:
+    """Ends the chain with a typo, which is only found if the type gets all the way through."""
+    variable = 'variable "hosts" {\n  type = list(object({ name = string }))\n}\n'
+    chain = "".join(f"  l{number + 1} = local.l{number}\n" for number in range(length))
+    _write(folder, f"{variable}locals {{\n  l0 = var.hosts\n{chain}  names = local.l{length}[*].nmae\n}}\n")
+
+
+def _write(folder: Path, text: str) -> None:
+    folder.mkdir(parents=True)
+    (folder / "main.tf").write_text(text, "utf-8")

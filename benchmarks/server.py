@@ -1,0 +1,86 @@
+"""The speed of the language server. Each public function yields a table, header first."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from statistics import median, quantiles
+from time import perf_counter, sleep
+
+from benchmarks.client import Client
+
+_REFERENCE = re.compile(r"[^#]*= .*?\b(var|local)\.\w+")
+_KEYSTROKES = 200
+_COMMENTS = 10
+_IDLE_SECONDS = 6
+
+
+def typing(files: Sequence[Path], scale: float) -> Iterator[Sequence[str]]:
+    """Types a letter at the end of a reference and deletes it again, in places throughout each file."""
+    yield "File", "Lines", "Start to first findings", "Keystroke, median", "p95", "Peak memory"
+    for path in files:
+        lines = path.read_bytes().count(b"\n")
+        places = _references(path, count=round(_KEYSTROKES * scale / 2))
+        start = perf_counter()
+        with Client(path, root=path.parent) as client:
+            client.open()
+            startup = perf_counter() - start
+            times = []
+            for line, column in places:
+                times.append(client.edit(line, column, column, "x"))
+                times.append(client.edit(line, column, column + 1, ""))
+            memory = f"{client.peak_megabytes:.0f} MB"
+        p95 = quantiles(times, n=20)[-1]
+        yield _name(path), f"{lines:,}", f"{startup:.1f} s", _milliseconds(median(times)), _milliseconds(p95), memory
+
+
+def callers(path: Path, root: Path, scale: float) -> Iterator[Sequence[str]]:
+    """Measures the background work for a file in a module that others in `root` call."""
+    yield _name(path), "Measured"
+    places = _references(path, count=max(round(_COMMENTS * scale), 1))
+    with Client(path, root) as client:
+        client.open()
+        start = perf_counter()
+        client.wait_until_idle()
+        busy_seconds = perf_counter() - start
+        after_opening = client.cpu_seconds
+        yield "CPU time from start until idle", f"{after_opening:.1f} s"
+
+        for line, _ in reversed(places):
+            client.edit(line, 0, 0, "# A comment\n")
+            client.wait_until_idle()
+        after_comments = client.cpu_seconds
+        yield "CPU time from a new comment until idle", _milliseconds((after_comments - after_opening) / len(places))
+
+        idle_seconds = _IDLE_SECONDS * scale
+        sleep(idle_seconds)
+        yield "CPU use while idle", f"{(client.cpu_seconds - after_comments) / idle_seconds:.1%}"
+        yield "Peak memory", f"{client.peak_megabytes:.0f} MB"
+
+    with Client(path, root) as client:
+        client.open()
+        end = perf_counter() + busy_seconds
+        waits = []
+        while perf_counter() < end:
+            waits.append(client.hover(*places[0]))
+            sleep(0.01)
+        yield "Wait for a hover while callers are checked, median", _milliseconds(median(waits))
+        yield "Longest wait", _milliseconds(max(waits))
+
+
+def _references(path: Path, count: int) -> list[tuple[int, int]]:
+    """Returns the line and end column of references that are spread evenly over a file."""
+    lines = path.read_text("utf-8").split("\n")
+    places = [(number, found.end()) for number, line in enumerate(lines) if (found := _REFERENCE.match(line))]
+    if not places:
+        raise SystemExit(f"{path} has no reference to a variable or local to type in.")
+    return [places[number * len(places) // count] for number in range(count)]
+
+
+def _name(path: Path) -> str:
+    return f"{path.parent.name}/{path.name}"
+
+
+def _milliseconds(seconds: float) -> str:
+    return f"{seconds * 1000:.0f} ms"
