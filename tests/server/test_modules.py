@@ -210,3 +210,10 @@ async def test_requests_are_answered_between_blocks(tmp_path, monkeypatch):
     file.replace(BLOCK, COUNTED)
     await editor.until(lambda: editor.published)
     assert (file.checked, file.codes) == (2, [*WRONG, "legacy-splat"])
+
+
+@pytest.mark.parametrize(("source", "codes"), [(r".\\child", ["map-splat"]), (r"./\u0000", [])])
+def test_callers_with_unusual_sources(editor, tmp_path, source, codes):
+    write(tmp_path, {"a.tf": f'module "m" {{ source = "{source}" }}\nlocals {{ ids = module.m.o[*].id }}\n'})
+    editor.open("child/a.tf", 'output "o" { value = { a = { id = 1 } } }\n')
+    assert editor.codes("a.tf") == codes
