@@ -53,17 +53,22 @@ class PastedText:
     def __init__(self, text: str) -> None:
         self.error: dict[str, object] | None = None
         self._document = Document(text)
-        lines = text.split("\n")
-        openers, closers = {}, {}
+        openers: dict[int, str] = {}
+        closers: dict[int, str] = {}
         for tokens in self._fragments():
-            first, last = self._document.line_at(tokens[0].start), self._document.line_at(tokens[-1].end)
-            openers[first], closers[last] = _wrapper(tokens, f"line_{first + 1}")
+            first_line = self._document.line_at(tokens[0].start)
+            last_line = self._document.line_at(tokens[-1].end)
+            openers[first_line], closers[last_line] = _wrapper(tokens, name=f"line_{first_line + 1}")
+
         module: list[str] = []
         self._module_lines: list[int] = []
-        for number, line in enumerate(lines):
-            module += [openers[number]] if number in openers else []
+        for number, line in enumerate(text.split("\n")):
+            if number in openers:
+                module.append(openers[number])
             self._module_lines.append(len(module))
-            module += [line, closers[number]] if number in closers else [line]
+            module.append(line)
+            if number in closers:
+                module.append(closers[number])
         self.module = "\n".join(module)
 
     def module_line(self, page_line: int) -> int:
@@ -94,18 +99,23 @@ class PastedText:
     def _check_expression(self, tokens: list[Token]) -> None:
         text = self._document.text[: tokens[-1].end]
         start = tokens[1].end if _is_attribute(tokens) else tokens[0].start
-        if parse_expression(text, start) is None:
-            token = unexpected_token(text, start)
-            if word := (token.text[:1] if token.type == INVALID else token.text).strip():
-                self._report(token, token, f"unexpected `{word}`")
-            else:
-                self._report(tokens[0], tokens[-1], "the expression is incomplete")
+        if parse_expression(text, start) is not None:
+            return
+        token = unexpected_token(text, start)
+        unexpected = token.text[:1] if token.type == INVALID else token.text
+        if word := unexpected.strip():
+            self._report(token, token, f"unexpected `{word}`")
+        else:
+            self._report(tokens[0], tokens[-1], "the expression is incomplete")
 
     def _report(self, first: Token, last: Token, reason: str) -> None:
-        positions = (self._document.position(offset, Encoding.UTF16) for offset in (first.start, last.end))
-        start, end = ({"line": line, "character": column} for line, column in positions)
-        message = f"Syntax error: {reason}"
-        self.error = self.error or {"range": {"start": start, "end": end}, "code": "syntax", "message": message}
+        if self.error is None:
+            range_ = {"start": self._position(first.start), "end": self._position(last.end)}
+            self.error = {"range": range_, "code": "syntax", "message": f"Syntax error: {reason}"}
+
+    def _position(self, offset: int) -> dict[str, int]:
+        line, column = self._document.position(offset, Encoding.UTF16)
+        return {"line": line, "character": column}
 
 
 def _statement(text: str, at: int) -> list[Token]:
@@ -120,9 +130,12 @@ def _statement(text: str, at: int) -> list[Token]:
                 break
             continue
         tokens.append(token)
-        depth += (token.type == "LBRACE") - (token.type == "RBRACE")
-        if token.type == "LBRACE" and _is_header(tokens):
-            break
+        if token.type == "LBRACE":
+            if _is_header(tokens):
+                break
+            depth += 1
+        elif token.type == "RBRACE":
+            depth -= 1
     return tokens
 
 
@@ -138,11 +151,17 @@ def _wrapper(tokens: list[Token], name: str) -> tuple[str, str]:
     """Returns the lines to put before and after a fragment."""
     if not _is_attribute(tokens):
         return f"locals {{ {name} = (", ") }"
-    return f'resource "terraform_data" "{name}" {{' if tokens[0].text in ("count", "for_each") else "locals {", "}"
+    if tokens[0].text in ("count", "for_each"):
+        return f'resource "terraform_data" "{name}" {{', "}"
+    return "locals {", "}"
 
 
 def _with_lines(message: str, convert: Callable[[int], int]) -> Any:
     """Parses a message, and converts the line of each position in it."""
-    return json.loads(
-        message, object_hook=lambda each: each | {"line": convert(each["line"])} if "line" in each else each
-    )
+
+    def convert_position(fields: dict[str, Any]) -> dict[str, Any]:
+        if "line" in fields:
+            fields["line"] = convert(fields["line"])
+        return fields
+
+    return json.loads(message, object_hook=convert_position)
