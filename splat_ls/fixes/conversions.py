@@ -16,7 +16,7 @@ from splat_ls.fixes.replace import replace_node
 from splat_ls.fixes.type_change import TypeChange, find_observer
 from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
-from splat_ls.splat.loop_variables import free_names
+from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.site import Role, SplatSite, splat_sites
 from splat_ls.splat.text import equivalent_steps, keeps_comments
 from splat_ls.splat.to_for import to_for
@@ -39,12 +39,12 @@ class Refusal:
     """Whether the conversion would be plain and exact without a comment in the way."""
 
 
-def convert_to_for(context: Context) -> Fix | Refusal | None:
+def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
     """Converts the splats of a traversal to `for` expressions. Returns None for other nodes."""
     found = splats(context)
     if not found:
         return None
-    loop = to_for(found[0].site.traversal, context.source_text, context.scope)
+    loop = to_for(found[0].site.traversal, context.source_text, context.scope, naming=naming)
     for splat in found:
         if splat.role is Role.SINGLE:
             continue
@@ -60,7 +60,7 @@ def convert_to_for(context: Context) -> Fix | Refusal | None:
     observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
     if observer is None:
         return rewrite(context, loop, remark=remark)
-    if same_type := _outer_for(found[0]):
+    if same_type := _outer_for(found[0], naming):
         return rewrite(context, same_type, remark=remark)
     return _type_shows(observer)
 
@@ -137,11 +137,11 @@ def _may_wrap_one_value(splat: Splat) -> bool:
     return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
 
 
-def _outer_for(splat: Splat) -> str | None:
+def _outer_for(splat: Splat, naming: Naming) -> str | None:
     """Writes only the first splat of a traversal as a `for`, in a form whose type no code can tell from the splat's."""
     context = splat.context
     source = splat.source_value
-    name = next(free_names(context.node, context.scope.bound))
+    name = splat_variables(splat.site.traversal, context.scope.bound, naming)[0]
     body = name + splat.each_code
     rest = equivalent_steps(splat.site.traversal, context.source_text, start=splat.site.each_end)
     if splat.role is Role.SINGLE:

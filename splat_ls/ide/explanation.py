@@ -11,9 +11,6 @@ from splat_ls.ide.call_sentence import call_sentence
 from splat_ls.ide.loop_sentence import loop_sentence, variable_sentence
 from splat_ls.ide.mistake import find_caveat, find_mistake
 from splat_ls.ide.splat_sentence import WHOLE_MAP, own_source, splat_sentence
-from splat_ls.lint.checker import check_attribute
-from splat_ls.lint.settings import Settings
-from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.from_for import from_for, is_over_one_value
@@ -52,10 +49,9 @@ def explain(context: Context) -> Explanation | None:
     said = meaning(context)
     if said is None:
         return None
-    findings = check_attribute(context.attribute, RULES, Settings())
-    if mistake := find_mistake(context, findings):
+    if mistake := find_mistake(context):
         return Explanation(mistake.sentence, mistake.code and visible(one_line(mistake.code)), is_mistake=True)
-    if caveat := find_caveat(context, findings):
+    if caveat := find_caveat(context):
         return replace(said, sentence=f"{said.sentence}. {caveat}")
     return said if any(astuple(said)) else None
 

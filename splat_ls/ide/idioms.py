@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.semantic.instance_keys import has_same_count, is_switch
-from splat_ls.semantic.references import number_of
+from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.splat.site import never_fails
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import (
@@ -18,9 +18,11 @@ from splat_ls.syntax.nodes import (
     Traversal,
     Tuple,
     Variable,
+    literal_text,
     unwrap,
 )
 from splat_ls.value.type import Kind
+from splat_ls.value.value import Nullness
 
 
 def modern_idiom(context: Context) -> str | None:
@@ -30,6 +32,8 @@ def modern_idiom(context: Context) -> str | None:
             return _first(context, list_)
         case Call(name="element", arguments=(list_, Traversal(source=Variable(name="count")))):
             return _with_own_index(context, list_)
+        case Call(name="join", arguments=(separator, list_), expand=False) if literal_text(separator) is not None:
+            return _only_or_empty(context, list_)
         case Traversal(source=Call() as list_, steps=(index,)) if number_of(index) == 0:
             return _first(context, list_)
         case Conditional(condition=condition, yes=yes, no=Keyword(name="null")):
@@ -77,6 +81,22 @@ def _only(context: Context, condition: Expression, result: Expression) -> str | 
             steps = equivalent_steps(reference, context.source_text, start=position + 1)
             return f"one({address}[*]{steps})"
     return None
+
+
+def _only_or_empty(context: Context, list_: Expression) -> str | None:
+    """Returns `try(x[0].a, "")` for `join("", x[*].a)`, if `x` has one instance at most."""
+    splat = _indexable_splat(context, list_)
+    if splat is None:
+        return None
+    block = whole_block(context, splat.site.source)
+    if block is None or not is_switch(context.module, block):
+        return None
+    element = context.value(list_).each
+    if element.type.kind is not Kind.STRING:
+        return None  # `join("", x[*].port)` also converts the number to a string.
+    if context.enclosing_try and element.null is not Nullness.NEVER:
+        return None  # `try(join("", x[*].name), "none")` falls back if the name is null.
+    return f'try({_indexed(splat, "0")}, "")'
 
 
 def _indexable_splat(context: Context, node: Expression) -> Splat | None:

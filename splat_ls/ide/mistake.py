@@ -9,8 +9,10 @@ from typing import Final
 from splat_ls.evaluate.inference import UNEXPECTED_TYPE, Expectation, infer
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.splat_sentence import WHOLE_MAP, own_source
+from splat_ls.lint.checker import check_attribute
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.settings import Severity
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.messages import as_code, describe
 from splat_ls.semantic.type_errors import ErrorSite
@@ -35,12 +37,14 @@ class Mistake:
 
     sentence: str
     code: str | None = None
+    finding: Finding | None = None
+    """The warning or error that reports it."""
 
 
-def find_mistake(context: Context, findings: Sequence[Finding]) -> Mistake | None:
-    """Returns the first mistake in a node, given the findings of its attribute."""
+def find_mistake(context: Context) -> Mistake | None:
+    """Returns the first mistake in a node."""
     sites = failures_in(context)
-    for finding in findings:
+    for finding in _findings(context):
         subject = _subject(context, finding)
         if subject is None or finding.code in _CAVEATS:
             continue
@@ -49,7 +53,7 @@ def find_mistake(context: Context, findings: Sequence[Finding]) -> Mistake | Non
         if site and is_serious:
             return _from_finding(subject, finding, fails=_makes_fail(site, context))
         if site and finding.code == "unknown-attribute":
-            return _from_finding(subject, finding, fails=False)  # A hint: the provider may be newer than its table.
+            return Mistake(finding.message)  # A hint: the provider may be newer than its table.
         if is_serious and subject.node is context.node and finding.code in _MISREADINGS:
             return _from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
 
@@ -60,10 +64,12 @@ def find_mistake(context: Context, findings: Sequence[Finding]) -> Mistake | Non
     return None
 
 
-def find_caveat(context: Context, findings: Sequence[Finding]) -> str | None:
+def find_caveat(context: Context) -> str | None:
     """Returns the sentence that says with which inputs a splat fails."""
     spans = [splat.span for splat in splats(context)]
-    for finding in findings:
+    if not spans:
+        return None
+    for finding in _findings(context):
         if finding.code in _CAVEATS and finding.span in spans:
             return finding.message
     return None
@@ -78,6 +84,11 @@ def failures_in(context: Context) -> list[ErrorSite]:
         failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
     inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
     return [ErrorSite(context.attribute, failure) for failure in inner if failure.summary != UNEXPECTED_TYPE]
+
+
+def _findings(context: Context) -> Sequence[Finding]:
+    """Returns the findings of a node's attribute. Code still fails if its rule is off, so settings don't count."""
+    return check_attribute(context.attribute, RULES, Settings())
 
 
 def _subject(context: Context, finding: Finding) -> Context | None:
@@ -107,10 +118,11 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
 
     if finding.code == "legacy-splat-index" and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
-        return Mistake(f"{sentence}, like this:", to_for(subject.node, subject.source_text, subject.scope))
+        loop = to_for(subject.node, subject.source_text, subject.scope)
+        return Mistake(f"{sentence}, like this:", code=loop, finding=finding)
     if not finding.fixes:
-        return Mistake(sentence)
-    return Mistake(f"{sentence}. Probably meant:", _as_for(subject, finding.fixes[0]))
+        return Mistake(sentence, finding=finding)
+    return Mistake(f"{sentence}. Probably meant:", code=_as_for(subject, finding.fixes[0]), finding=finding)
 
 
 def _map_sentence(subject: Context, *, fails: bool) -> str | None:

@@ -48,7 +48,7 @@ def test_converted(expression: str, expected: str) -> None:
         (f'lookup(tomap({{ a = var.one.ips }}), "b", {LOOP})', "`lookup`"),
         ("one([f$0or h in var.list : h.nics])", "`one`"),
         ('[f$0or h in var.list : h.nics[*]["ip"]]', "A splat would fail"),
-        ("var.map[$0*].name", "is a map"),
+        ("concat(var.map[$0*], [])", "is a map"),
         ("one(toset(var.list[*].port[*]))[$0*]", "may not be a list"),
         ("var.any[$0*]", "may not be a list"),
         ("can([f$0or h in var.any : h.name])", "may not be a list"),

@@ -7,6 +7,9 @@ from pathlib import Path
 import pytest
 
 from splat_ls.ide.code_actions import actions
+from splat_ls.lint.checker import check_once
+from splat_ls.lint.settings import Settings
+from splat_ls.rules import RULES
 from splat_ls.text.span import Span, apply_edits
 from tests.module.support import module_of
 from tests.rules.support import findings_of
@@ -85,6 +88,15 @@ def test_choice_is_left_to_the_author():
     title, files = update(files_with(KEYED, "jsonencode({ Resource = X.id })"))
     assert title == "Update 2 of 3 references to `terraform_data.x`"
     assert [each.code for _, each in findings_of(files, path="readers.tf")] == ["wrong-instance-key"]
+
+
+@pytest.mark.parametrize(("reference", "is_offered"), [("x[*].input", True), ("x.id", False)])
+def test_only_offered_on_a_reference_that_it_updates(reference, is_offered):
+    module = module_of(files_with(KEYED, "jsonencode({ Resource = X.id })"))
+    tree = module.files["readers.tf"]
+    cursor = tree.text.index(reference)
+    offered = actions("readers.tf", tree, module, check_once(tree, module, Settings(), RULES), Span(cursor, cursor))
+    assert any(action.title.startswith("Update ") for action in offered) is is_offered
 
 
 def test_exported_block_stays_a_list():
