@@ -15,27 +15,31 @@ import sys
 import tarfile
 import zipfile
 import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple, TypeAlias
 
-from splat_ls.schemas.table import TOKEN, provider_name
+from splat_ls.schemas.table import TOKEN, major_of, provider_name
 
 SCHEMAS = Path(__file__).parents[1] / "splat_ls" / "schemas"
 
-ROW = re.compile(r"^\| (\S+/\S+) \| (.+) \|$", re.MULTILINE)
-"""A provider in the README."""
+ROW = re.compile(r"^\| (\S+/\S+) \| (.+) \| (\S+) \|$", re.MULTILINE)
+"""A provider in the README: its source, its versions, and the day when the newest was added."""
 
 MAX_DEPTH = 4
 """Blocks that are nested deeper are `a`. Some are nested without end, such as the statements of a web ACL."""
 
 
 class Type(NamedTuple):
-    """`text` is what's written before the attributes of an object, or all there is."""
+    """`text` is what's written before the attributes of an object, or all there is.
+
+    `last_major` is the last major version that has an attribute of this type, None if the newest one has it.
+    """
 
     text: str
     attributes: Attributes | None = None
+    last_major: int | None = None
 
     def __str__(self) -> str:
         return self.text if self.attributes is None else f"{self.text}({written(self.attributes)})"
@@ -43,7 +47,8 @@ class Type(NamedTuple):
 
 class Provider(NamedTuple):
     source: str
-    version: str
+    versions: list[str]
+    """Newest first. A table can have several, and JSON without a lock file has none."""
     resources: dict[str, Attributes]
     """The attributes of each resource, and of each data source (`data.aws_ami`)."""
 
@@ -56,18 +61,37 @@ ANYTHING = Type("a")
 
 
 def written(attributes: Attributes) -> str:
-    return ",".join(f"{name}={attributes[name]}" for name in sorted(attributes))
+    entries = []
+    for name, type_ in sorted(attributes.items()):
+        suffix = "" if type_.last_major is None else f"@{type_.last_major}"
+        entries.append(f"{name}{suffix}={type_}")
+    return ",".join(entries)
 
 
-def merged(newer: Attributes, older: Attributes) -> Attributes:
-    """Returns the attributes of the newer version, with the types that are true for both."""
-    return {name: both(each, older[name]) if name in older else each for name, each in newer.items()}
+def merged(first: Attributes, second: Attributes) -> Attributes:
+    """Returns the attributes of two versions, with the types that are true for both."""
+    shared = {name: both(first[name], second[name]) for name in first.keys() & second.keys()}
+    return first | second | shared
 
 
-def both(newer: Type, older: Type) -> Type:
-    if newer.text != older.text or (newer.attributes is None) != (older.attributes is None):
-        return ANYTHING
-    return newer if newer.attributes is None else Type(newer.text, merged(newer.attributes, older.attributes or {}))
+def both(first: Type, second: Type) -> Type:
+    last_major = None
+    if first.last_major is not None and second.last_major is not None:
+        last_major = max(first.last_major, second.last_major)
+    if first.text != second.text:
+        return ANYTHING._replace(last_major=last_major)
+    if first.attributes is None or second.attributes is None:
+        return first._replace(last_major=last_major)
+    return Type(first.text, merged(first.attributes, second.attributes), last_major)
+
+
+def until(major: int, attributes: Attributes) -> Attributes:
+    """Marks the attributes of an older major version, unless they have the mark of an even older one."""
+    marked = {}
+    for name, type_ in attributes.items():
+        last_major = major if type_.last_major is None else type_.last_major
+        marked[name] = Type(type_.text, type_.attributes and until(major, type_.attributes), last_major)
+    return marked
 
 
 # ------------------------------------------------------------------- `terraform providers schema -json`
@@ -88,7 +112,7 @@ def from_json(path: Path) -> Iterator[Provider]:
             for prefix, section in sections
             for name, schema in schemas.get(f"{section}_schemas", {}).items()
         }
-        yield Provider(address.partition("/")[2], versions.get(address, ""), resources)
+        yield Provider(address.partition("/")[2], versions.get(address, "").split(), resources)
 
 
 def block(content: dict[str, Any], depth: int) -> Attributes:
@@ -169,7 +193,7 @@ def from_bindings(path: Path) -> Iterator[Provider]:
         for base, body in classes.values():
             if base in PREFIXES and (found := RESOURCE.search(body)):
                 resources[PREFIXES[base] + found[1]] = members(body, classes, MAX_DEPTH)
-    yield Provider(source if "/" in source else f"hashicorp/{source}", version, resources)
+    yield Provider(source if "/" in source else f"hashicorp/{source}", [version], resources)
 
 
 def members(body: str, classes: Classes, depth: int) -> Attributes:
@@ -201,13 +225,17 @@ def class_type(name: str, kind: str, classes: Classes, depth: int) -> Type:
 
 def from_table(path: Path) -> Iterator[Provider]:
     header, *lines = zlib.decompress(path.read_bytes()).decode().splitlines()
-    source, _, version = header.partition(" ")
+    source, *versions = header.split()
     pairs = (line.split(" ", 1) for line in lines)
-    yield Provider(source, version, {name: attributes(iter(TOKEN.findall(text))) for name, text in pairs})
+    yield Provider(source, versions, {name: attributes(iter(TOKEN.findall(text))) for name, text in pairs})
 
 
 def attributes(tokens: Iterator[str]) -> Attributes:
-    return {token[:-1]: table_type(tokens) for token in iter(lambda: next(tokens, ")"), ")")}
+    found = {}
+    while (token := next(tokens, ")")) != ")":
+        name, _, last_major = token.removesuffix("=").partition("@")
+        found[name] = table_type(tokens)._replace(last_major=int(last_major) if last_major else None)
+    return found
 
 
 def table_type(tokens: Iterator[str]) -> Type:
@@ -223,29 +251,55 @@ def providers(path: Path) -> Iterator[Provider]:
 
 
 def convert(paths: Sequence[Path], folder: Path = SCHEMAS) -> None:
-    """Writes the table in `folder` from these sources and from itself."""
-    table, note = folder / "providers", folder / "README.md"
-    files: dict[str, tuple[str, dict[str, Attributes]]] = {}
-    head, _, listed = note.read_text("utf-8").partition("## ")
-    versions = {source: each.split(", ") for source, each in ROW.findall(listed)}
-    found: dict[str, list[str]] = {}
-    for path in [*paths, *sorted(table.iterdir())]:
+    """Merges sources into the tables in `folder`, in any order."""
+    for path in paths:
         for provider in providers(path):
-            print(path.name, provider.source, provider.version, len(provider.resources), file=sys.stderr)
-            header = f"{provider.source} {provider.version}"
-            if provider.version and path in paths:
-                found.setdefault(provider.source, []).append(provider.version)
-            for name, each in provider.resources.items():
-                _, known = files.setdefault(provider_name(name.rpartition(".")[2]), (header, {}))
-                known[name] = merged(known[name], each) if name in known else each
-    for file, (header, resources) in files.items():
-        names = sorted(resources, key=lambda name: (name.rpartition(".")[2], name))  # What's alike compresses better.
-        text = "".join(f"{name} {written(resources[name])}\n" for name in names)
-        (table / f"{file}.z").write_bytes(zlib.compress(f"{header}\n{text}".encode(), 9))
-    versions |= found
-    rows = [f"| {source} | {', '.join(versions[source])} |" for source in sorted(versions, key=str.lower)]
-    listed = "\n".join(["| provider | versions |", "|---|---|", *rows])
-    note.write_text(f"{head}## As of {datetime.now(timezone.utc).date()}\n\n{listed}\n", "utf-8")
+            print(path.name, provider.source, *provider.versions, len(provider.resources), file=sys.stderr)
+            tables: dict[str, dict[str, Attributes]] = {}
+            for name, resource in provider.resources.items():
+                tables.setdefault(provider_name(name.rpartition(".")[2]), {})[name] = resource
+            for name, resources in tables.items():
+                update_table(folder / "providers" / f"{name}.z", provider._replace(resources=resources))
+            if provider.versions:
+                update_readme(folder / "README.md", provider)
+
+
+def update_table(path: Path, added: Provider) -> None:
+    sources = [*from_table(path), added] if path.exists() else [added]
+    versions = newest_of_each_major(version for provider in sources for version in provider.versions)
+    resources: dict[str, Attributes] = {}
+    for provider in sources:
+        is_older = provider.versions and major_of(provider.versions[0]) < major_of(versions[0])
+        for name, resource in provider.resources.items():
+            marked = until(major_of(provider.versions[0]), resource) if is_older else resource
+            resources[name] = merged(resources.get(name, {}), marked)
+
+    header = " ".join([sources[0].source, *versions])
+    names = sorted(resources, key=lambda name: (name.rpartition(".")[2], name))  # What's alike compresses better.
+    text = "".join(f"{name} {written(resources[name])}\n" for name in names)
+    path.write_bytes(zlib.compress(f"{header}\n{text}".encode(), 9))
+
+
+def update_readme(path: Path, added: Provider) -> None:
+    """Rewrites a provider's row. The heading has the date of the oldest row."""
+    head, _, table = path.read_text("utf-8").partition("## ")
+    versions = {source: listed.split(", ") for source, listed, _ in ROW.findall(table)}
+    dates = {source: date for source, _, date in ROW.findall(table)}
+    versions[added.source] = newest_of_each_major([*versions.get(added.source, ()), *added.versions])
+    if versions[added.source][0] in added.versions:
+        dates[added.source] = str(datetime.now(timezone.utc).date())
+
+    sources = sorted(versions, key=str.lower)
+    rows = "".join(f"| {source} | {', '.join(versions[source])} | {dates[source]} |\n" for source in sources)
+    heading = f"## As of {min(dates.values())}\n\n| provider | versions | updated |\n|---|---|---|\n"
+    path.write_text(head + heading + rows, "utf-8")
+
+
+def newest_of_each_major(versions: Iterable[str]) -> list[str]:
+    """Returns one version for each major version, newest first."""
+    ascending = sorted(versions, key=lambda version: [int(part) for part in version.partition("-")[0].split(".")])
+    newest = {major_of(version): version for version in ascending}
+    return list(reversed(newest.values()))
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from splat_ls.syntax import parser
 from splat_ls.text.packaged import read_packaged
 del parser.build_tables
 assert parser.parse_expression("x[*].a")
-assert table.resource_schema("resource", "aws_instance").known_attributes
+assert table.resource_schema("resource", "aws_instance", major=6).known_attributes
 assert b"MPL-2.0" in read_packaged("schemas", "README.md")
 """
 

@@ -105,7 +105,7 @@ def test_required_providers(required: str, applies: bool) -> None:
     ],
 )
 def test_arguments(path: list[str], wanted: str) -> None:
-    found = argument_type(resource_schema("resource", "aws_instance"), path)
+    found = argument_type(resource_schema("resource", "aws_instance", major=6), path)
     assert shown_type(found, 200) == wanted
 
 

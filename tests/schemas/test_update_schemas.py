@@ -7,13 +7,14 @@ import json
 import tarfile
 import zipfile
 from datetime import date
+from itertools import permutations
 from pathlib import Path
 
 import pytest
 
 from hatch_build import is_old
 from scripts.update_schemas import ROW, SCHEMAS, Provider, both, convert, providers, table_type, written
-from splat_ls.schemas.table import TOKEN, table_major_version
+from splat_ls.schemas.table import TOKEN, major_of, table_majors
 
 SCHEMA = {
     "attributes": {
@@ -96,7 +97,7 @@ def test_schemas_as_terraform_prints_them(tmp_path: Path) -> None:
 
 def test_bindings(tmp_path: Path) -> None:
     found = from_wheel(tmp_path)
-    assert (found.source, found.version) == ("someone/example", "2.1.0")
+    assert (found.source, found.versions) == ("someone/example", ["2.1.0"])
     assert written(found.resources["example_server"]) == "anything=a,disk=l(size=n),name=s,ports=tn"
 
 
@@ -105,9 +106,10 @@ def test_bindings(tmp_path: Path) -> None:
     [
         ("s", "s", "s"),
         ("ls", "ts", "a"),
-        ("l(a=s,b=n)", "l(a=s,b=s,c=s)", "l(a=s,b=a)"),
+        ("l(a=s,b=n)", "l(a=s,b=s,c=s)", "l(a=s,b=a,c=s)"),
         ("(a=s)", "l(a=s)", "a"),
         ("l(a=s)", "ls", "a"),
+        ("(a@2=s,b=s)", "(a@1=n,b@1=s)", "(a@2=a,b=s)"),
     ],
 )
 def test_a_type_that_has_changed_is_anything(newer: str, older: str, result: str) -> None:
@@ -115,33 +117,39 @@ def test_a_type_that_has_changed_is_anything(newer: str, older: str, result: str
     assert str(both(*types)) == result
 
 
-def test_the_table_remembers_older_versions(tmp_path: Path) -> None:
-    table, note = tmp_path / "providers", tmp_path / "README.md"
-    table.mkdir()
-    note.write_text("# Note\n\n## As of 2020-01-01\n\n| a/other | 1.0, 0.9 |\n| someone/example | 1.0 |\n")
+@pytest.mark.parametrize("sources", list(permutations(["schemas.json", "cdktn_provider_example.whl"])))
+def test_an_update_keeps_older_versions_and_other_dates(tmp_path: Path, sources: tuple[str, ...]) -> None:
+    (tmp_path / "providers").mkdir()
+    note = tmp_path / "README.md"
+    note.write_text("## As of 2020-01-01\n\n| a/other | 1.0, 0.9 | 2020-01-01 |\n")
+    lock = 'provider "registry.terraform.io/someone/example" {\n  version = "1.5.0"\n}\n'
+    (tmp_path / ".terraform.lock.hcl").write_text(lock)
     from_json(tmp_path)
     from_wheel(tmp_path)
-    convert([tmp_path / "schemas.json"], tmp_path)
-    convert([tmp_path / "cdktn_provider_example.whl"], tmp_path)
-    (provider,) = providers(table / "example.z")
-    assert written(provider.resources["example_server"]) == "anything=a,disk=l(size=n),name=s,ports=a"
-    assert provider.version == "2.1.0"
-    assert note.read_text().endswith("| a/other | 1.0, 0.9 |\n| someone/example | 2.1.0 |\n")
+    for source in sources:
+        convert([tmp_path / source], tmp_path)
+
+    (provider,) = providers(tmp_path / "providers" / "example.z")
+    server = "anything=a,disk=l(size=n),name=s,options@1=(on@1=b),ports=a,rules@1=t(port@1=n),tags@1=ms"
+    assert written(provider.resources["example_server"]) == server
+    assert provider.versions == ["2.1.0", "1.5.0"]
+    assert "| a/other | 1.0, 0.9 | 2020-01-01 |\n| someone/example | 2.1.0, 1.5.0 |" in note.read_text()
+    assert is_old(note.read_text(), date(2021, 1, 1))
 
 
 def test_the_version_comes_from_the_lock_file(tmp_path: Path) -> None:
-    assert from_json(tmp_path).version == ""
+    assert from_json(tmp_path).versions == []
     lock = 'provider "registry.terraform.io/someone/example" {\n  version     = "3.2.1"\n}\n'
     (tmp_path / ".terraform.lock.hcl").write_text(lock)
-    assert from_json(tmp_path).version == "3.2.1"
+    assert from_json(tmp_path).versions == ["3.2.1"]
 
 
-def test_each_table_has_the_first_listed_version() -> None:
+def test_each_table_has_the_listed_versions() -> None:
     rows = ROW.findall((SCHEMAS / "README.md").read_text("utf-8"))
-    listed = {source.partition("/")[2]: int(versions.partition(".")[0]) for source, versions in rows}
+    listed = {source.partition("/")[2]: list(map(major_of, versions.split(", "))) for source, versions, _ in rows}
     del listed["google-beta"]  # It shares the table of `google`.
-    assert {path.stem: table_major_version(path.stem) for path in (SCHEMAS / "providers").iterdir()} == listed
-    assert table_major_version("unheardof") is None
+    assert {path.stem: table_majors(path.stem) for path in (SCHEMAS / "providers").iterdir()} == listed
+    assert table_majors("unheardof") == []
 
 
 def test_the_table_says_how_old_it_is() -> None:
