@@ -35,6 +35,11 @@ def is_module_file(path: str) -> bool:
     return path.endswith((*_TF, *_TOFU)) and not os.path.basename(path).startswith(".")
 
 
+def is_tfvars(path: str) -> bool:
+    """Returns whether a file has the extension of tfvars, whether or not a plan loads it automatically."""
+    return path.endswith((".tfvars", ".tfvars.json"))
+
+
 def sets_variables(path: str) -> bool:
     """Returns whether a file is a tfvars file that a plan loads automatically."""
     return bool(_VALUES.search(os.path.basename(path)))

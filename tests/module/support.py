@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Mapping
+from functools import cache, partial
 
-from splat_ls.module.file_names import Tool, declaring_files
+from splat_ls.module.file_names import Tool, declaring_files, local_path
 from splat_ls.module.module import Module
 from splat_ls.module.parse_file import parse_file
 
@@ -13,11 +14,17 @@ from splat_ls.module.parse_file import parse_file
 def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Tool.EITHER) -> Module:
     """Returns the module in a folder as a tool reads it. A text alone is that of `main.tf`."""
     texts = {"main.tf": files} if isinstance(files, str) else files
-    paths = declaring_files((path for path in texts if posixpath.dirname(path) == folder), tool)
-    trees = {path: parse_file(path, texts[path]) for path in paths}
 
-    def child(source: str) -> Module | None:
-        inner = posixpath.normpath(posixpath.join(folder, source))
-        return module_of(texts, inner, tool) if any(path.startswith(f"{inner}/") for path in texts) else None
+    @cache
+    def module_in(folder):
+        paths = declaring_files((path for path in texts if posixpath.dirname(path) == folder), tool)
+        return Module.of({path: parse_file(path, texts[path]) for path in paths}, partial(child, folder))
 
-    return Module.of(trees, child)
+    def child(folder, call):
+        relative = local_path(call.source)
+        if relative is None:
+            return None
+        inner = posixpath.normpath(posixpath.join(folder, relative))
+        return module_in(inner) if any(path.startswith(f"{inner}/") for path in texts) else None
+
+    return module_in(folder)

@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from pathlib import Path
+
+from click.testing import CliRunner
+
+from splat_ls.cli.app import cli
 
 
 def write(root: Path, files: Mapping[str, str]) -> None:
@@ -11,3 +16,15 @@ def write(root: Path, files: Mapping[str, str]) -> None:
         path = root / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(text.encode())
+
+
+def check(folder: Path) -> str:
+    """Returns all that `splat-ls check` prints for a folder."""
+    arguments = ["check", "--format", "concise", str(folder)]
+    return CliRunner().invoke(cli, arguments, catch_exceptions=False).output
+
+
+def findings(folder: Path) -> list[str]:
+    """Returns the findings in a folder, such as `main.tf:3 map-splat`."""
+    rows = re.findall(r"([\w.]+:\d+):\d+: \w+\[([\w-]+)\]", check(folder))
+    return [" ".join(row) for row in rows]

@@ -1,0 +1,143 @@
+"""Finds the remote modules that `init` has installed, from its manifest `.terraform/modules/modules.json`.
+
+Source: the package `modsdir` of the engines.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from splat_ls.module.file_names import local_path
+from splat_ls.module.module_index import ModuleCall
+from splat_ls.workspace.files import Unreadable, read_text
+from splat_ls.workspace.module_sources import allows_version, is_same_source
+
+_DEFAULT_DATA_FOLDER: Final = ".terraform"
+_MANIFEST: Final = "modules.json"
+
+
+@dataclass(frozen=True, slots=True)
+class _Record:
+    """An entry of the manifest. `calls` are the names of the calls that lead to the module."""
+
+    calls: tuple[str, ...]
+    source: str
+    version: str
+    folder: str
+
+
+@dataclass(frozen=True, slots=True)
+class Installation:
+    """The installed copies of the remote modules that one module calls, directly or not."""
+
+    _records: tuple[_Record, ...] = ()
+
+    def folder_of(self, call: ModuleCall) -> str | None:
+        """Returns the folder of a remote module. None if it isn't installed, or if the call has changed since."""
+        record = next((record for record in self._records if record.calls == (call.name,)), None)
+        if record is None or not is_same_source(call.source, record.source):
+            return None
+        if call.version and not allows_version(call.version, record.version):
+            return None
+        return record.folder
+
+    def inside(self, call: ModuleCall) -> Installation:
+        """Returns the installation as a called module sees it."""
+        return _installation_below((call.name,), self._records)
+
+
+class Manifests:
+    """The manifests on disk. Each is read once, and again after `clear`."""
+
+    def __init__(self, warn: Callable[[str], None]) -> None:
+        self._warn = warn
+        self._records: dict[str, Sequence[_Record]] = {}  # By the folder of the root module.
+
+    def clear(self) -> None:
+        self._records.clear()
+
+    def installation(self, folder: str) -> Installation:
+        """Returns the modules that were installed for a folder: by `init` there, or in a caller above it."""
+        root = folder
+        while os.path.isabs(root):
+            records = self._records_in(root)
+            if root == folder and records:
+                return _installation_below((), records)
+            for record in records:
+                if record.folder == folder:
+                    return _installation_below(record.calls, records)
+            if root == os.path.dirname(root):
+                break
+            root = os.path.dirname(root)
+        return Installation()
+
+    def _records_in(self, root: str) -> Sequence[_Record]:
+        if root not in self._records:
+            records = _read_manifest(root)
+            if isinstance(records, Unreadable):
+                self._warn(f"{records}. Installed modules are ignored: delete this file and run `init` again")
+                records = []
+            self._records[root] = records
+        return self._records[root]
+
+
+def is_installed(path: str) -> bool:
+    """Returns whether a file or folder is among the modules that `init` has installed."""
+    if f"{os.sep}{_DEFAULT_DATA_FOLDER}{os.sep}" in path:
+        return True
+    name = os.path.basename(os.path.normpath(_data_folder()))
+    before, modules, _ = path.partition(os.path.join(os.sep, name, "modules", ""))
+    # With `TF_DATA_DIR=prod`, another folder `prod/modules` may well hold the user's own code.
+    return bool(modules) and os.path.isfile(before + modules + _MANIFEST)
+
+
+def _data_folder() -> str:
+    return os.environ.get("TF_DATA_DIR") or _DEFAULT_DATA_FOLDER
+
+
+def _installation_below(calls: tuple[str, ...], records: Iterable[_Record]) -> Installation:
+    depth = len(calls)
+    below = []
+    for record in records:
+        is_below = len(record.calls) > depth and record.calls[:depth] == calls
+        if is_below and local_path(record.source) is None:
+            below.append(replace(record, calls=record.calls[depth:]))
+    return Installation(tuple(below))
+
+
+def _read_manifest(root: str) -> list[_Record] | Unreadable:
+    path = os.path.normpath(os.path.join(root, _data_folder(), "modules", _MANIFEST))
+    if not os.path.exists(path):
+        return []
+    text = read_text(path)
+    if isinstance(text, Unreadable):
+        return text
+    try:
+        content = json.loads(text or "{}")  # The engines accept an empty file.
+    except json.JSONDecodeError as error:
+        return Unreadable(path, f"Invalid JSON (line {error.lineno})")
+    except (ValueError, RecursionError):
+        return Unreadable(path, "Invalid JSON")
+    if not isinstance(content, dict) or not isinstance(entries := content.get("Modules") or [], list):
+        return Unreadable(path, "There's no list of `Modules`")
+
+    records = []
+    for entry in entries:
+        match entry:
+            case {"Key": ""}:
+                pass  # The root module itself.
+            case {"Key": str(key), "Source": str(source), "Dir": str(folder)}:
+                record = _Record(
+                    calls=tuple(key.split(".")),
+                    source=source,
+                    version=str(entry.get("Version", "")),
+                    folder=os.path.normpath(os.path.join(root, folder)),
+                )
+                records.append(record)
+            case _:
+                return Unreadable(path, "A module lacks its `Key`, `Source` or `Dir`")
+    return records

@@ -1,0 +1,160 @@
+"""Remote modules are read from where `init` put them."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+
+import pytest
+
+from splat_ls.workspace.workspace import Workspace
+from tests.support.terraform import plan_errors
+from tests.workspace.support import check, findings, write
+
+MANIFEST = ".terraform/modules/modules.json"
+NET = 'resource "terraform_data" "a" { count = 2 }\noutput "ids" { value = terraform_data.a.*.id }\n'
+"""Its legacy splat would be reported in the user's own code."""
+MISTAKE = 'output "wrong" { value = module.net.ids[*].id }\n'
+PASS_ON = 'output "ids" { value = module.net.ids }\n'
+FOUND = ["main.tf:1 unknown-attribute"]
+
+
+def call(source="org/net/aws", version=None):
+    pin = f"  version = {version}\n" if version else ""
+    return f'module "net" {{\n  source = "{source}"\n{pin}}}\n'
+
+
+def record(key="net", source="registry.terraform.io/org/net/aws", version="1.2.3", folder=".terraform/modules/net"):
+    return {"Key": key, "Source": source, "Version": version, "Dir": folder}
+
+
+def install(root, *records, code=NET, manifest=MANIFEST):
+    """Writes a manifest, and the code of its last module."""
+    modules = [{"Key": "", "Source": "", "Dir": "."}, *records]
+    write(root, {manifest: json.dumps({"Modules": modules}), f"{records[-1]['Dir']}/net.tf": code})
+
+
+@pytest.mark.parametrize(
+    ("written", "recorded", "expected"),
+    [
+        ("org/net/aws", "registry.terraform.io/org/net/aws", FOUND),
+        ("org/net/aws", "registry.opentofu.org/org/net/aws", FOUND),
+        ("org/net/aws", "org/net/aws", FOUND),
+        ("org/net/aws", "example.com/org/net/aws", []),
+        ("org/net/aws//a/", "registry.terraform.io/org/net/aws//a", FOUND),
+        ("org/net/aws//b", "registry.terraform.io/org/net/aws//a", []),
+        ("github.com/org/net?ref=v1", "git::https://github.com/org/net.git?ref=v1", FOUND),
+        ("github.com/org/net?ref=v2", "git::https://github.com/org/net.git?ref=v1", []),
+        ("github.com/org/net/a", "git::https://github.com/org/net.git//a", FOUND),
+        ("bitbucket.org/org/net//a", "git::https://bitbucket.org/org/net.git//a", FOUND),
+        ("git@example.com:net.git?ref=a/b&depth=1", "git::ssh://git@example.com/net.git?depth=1&ref=a%2Fb", FOUND),
+        ("git::git@example.com:net.git//a", "git::ssh://git@example.com/net.git//a", FOUND),
+        ("/srv/net", "file:///srv/net", FOUND),
+    ],
+)
+def test_the_source_has_to_match(tmp_path, written, recorded, expected):
+    write(tmp_path, {"main.tf": MISTAKE + call(written)})
+    install(tmp_path, record(source=recorded))
+    assert findings(tmp_path) == expected
+
+
+VERSIONS = [
+    ('"1.2.3"', "1.2.3", FOUND),
+    ('"= v1.2"', "1.2.0", FOUND),
+    ('"1.2"', "1.2.3", []),
+    ('"~> 1.1"', "1.10.0", FOUND),
+    ('"~> 1.1"', "2.0.0", []),
+    ('"~> 1.3"', "1.2.3", []),
+    ('"~>1.1.0"', "1.2.3", []),
+    ('"~> 1"', "2.0.0", FOUND),
+    ('">= 1.0, < 2"', "1.2.3", FOUND),
+    ('"> 1.0, != 1.2.3"', "1.2.3", []),
+    ('"2.0.0-rc1"', "2.0.0-rc1", FOUND),
+    ('"2.0.0-rc1"', "2.0.0", []),
+    ('"> 2.0.0-rc1"', "2.0.0", FOUND),
+    ('">= 1.0"', "2.0.0-rc1", []),
+    ('"1.2.3"', "", []),
+    ('"latest"', "1.2.3", []),
+    ('"=> 1.0"', "1.2.3", []),
+    ("var.pin", "1.2.3", []),
+]
+
+
+@pytest.mark.parametrize(("constraint", "version", "expected"), VERSIONS)
+def test_the_version_has_to_match(tmp_path, constraint, version, expected):
+    write(tmp_path, {"main.tf": MISTAKE + call(version=constraint)})
+    install(tmp_path, record(version=version))
+    assert findings(tmp_path) == expected
+
+
+def test_a_deleted_copy_is_unknown(tmp_path):
+    write(tmp_path, {"main.tf": MISTAKE + call(), MANIFEST: json.dumps({"Modules": [record()]})})
+    assert check(tmp_path).startswith("No findings")
+
+
+def test_a_local_module_uses_the_manifest_of_its_caller(tmp_path):
+    write(tmp_path, {"main.tf": MISTAKE + call("./app"), "app/app.tf": MISTAKE + PASS_ON + call()})
+    install(tmp_path, record(source="./app", folder="app"), record(key="net.net"))
+    assert sorted(findings(tmp_path)) == ["app.tf:1 unknown-attribute", *FOUND]
+
+
+def test_each_root_module_has_its_own_copies(tmp_path):
+    root = MISTAKE + call("../app")
+    write(tmp_path, {"old/main.tf": root, "new/new.tf": root, "app/app.tf": PASS_ON + call()})
+    install(tmp_path / "old", record(key="net.net"))
+    install(tmp_path / "new", record(key="net.net"), code=NET.replace(".*.id", ""))
+    assert findings(tmp_path) == FOUND
+
+
+def test_another_data_folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("TF_DATA_DIR", "prod")
+    write(tmp_path, {"main.tf": MISTAKE + call(), "other/prod/modules/own.tf": NET})
+    install(tmp_path, record(folder="prod/modules/net"), manifest="prod/modules/modules.json")
+    assert findings(tmp_path) == [*FOUND, "own.tf:2 legacy-splat"]
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ('{\n"Modules": [', "Invalid JSON (line 2)"),
+        ("[]", "There's no list of `Modules`"),
+        ('{"Modules": 1}', "There's no list of `Modules`"),
+        ('{"Modules": [{"Key": "net"}]}', "A module lacks its `Key`, `Source` or `Dir`"),
+    ],
+)
+def test_a_damaged_manifest_is_named_once(tmp_path, text, reason):
+    write(tmp_path, {"main.tf": MISTAKE + call(), "b.tf": "", "app/main.tf": call(), MANIFEST: text})
+    assert check(tmp_path).count(f"modules.json: {reason}") == 1
+
+
+def test_a_new_init_is_noticed(tmp_path):
+    write(tmp_path, {"main.tf": PASS_ON + call(version='"2.0.0"')})
+    workspace = Workspace((), pytest.fail)
+    lengths = []
+    for version in ("1.0.0", "2.0.0", "3.0.0", "2.0.0"):
+        install(tmp_path, record(version=version))
+        workspace.invalidate()
+        lengths.append(workspace.module(str(tmp_path / "main.tf")).value("output.ids").length)
+    assert lengths == [None, 2, None, 2]
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize("data_folder", ["", "data", "{root}/data"])
+def test_a_module_that_the_engine_installs_from_git(tmp_path, monkeypatch, data_folder):
+    """The calls go through a local module, a subfolder, a folder next to that, and a second download."""
+    root = tmp_path / "root"
+    monkeypatch.setenv("TF_DATA_DIR", data_folder.format(root=root))
+    repository = tmp_path / "repository"
+    url = f"git::{repository.as_uri()}"
+    write(repository, {"a/a.tf": PASS_ON + call("../b"), "b/b.tf": PASS_ON + call(url), "net.tf": NET})
+    git = ["git", "-C", repository, "-c", "user.name=Test", "-c", "user.email=test@example.com"]
+    for command in ("init", "add .", "commit -m Start", "tag v1"):
+        subprocess.run([*git, *command.split()], check=True, capture_output=True)
+    write(root, {"main.tf": MISTAKE + call("./app"), "app/app.tf": PASS_ON + call(f"{url}//a/?ref=v1")})
+    assert findings(root) == []
+
+    assert {error["summary"] for error in plan_errors(root)} == {"Unsupported attribute"}
+    assert findings(root) == FOUND
+
+    write(root, {"app/app.tf": PASS_ON + call(f"{url}//a/?ref=v2")})
+    assert findings(root) == []
