@@ -66,7 +66,9 @@ def is_linted(path: str) -> bool:
 def module_folder(path: str) -> str:
     """Returns the folder of the module that a file belongs to. Tests can be in a folder below it."""
     folder = os.path.dirname(path)
-    return os.path.dirname(folder) if is_test(path) and os.path.basename(folder) == TEST_FOLDER else folder
+    if is_test(path) and os.path.basename(folder) == TEST_FOLDER:
+        return os.path.dirname(folder)
+    return folder
 
 
 def is_override(path: str) -> bool:
@@ -79,7 +81,9 @@ def tool_of(path: str, paths: Collection[str]) -> Tool:
     if path.endswith((*_TOFU, ".tofutest.hcl")):
         return Tool.OPENTOFU
     stem, _, rest = path.rpartition(".tf")
-    return Tool.TERRAFORM if f"{stem}.tofu{rest}" in paths and not is_test(path) else Tool.EITHER
+    if f"{stem}.tofu{rest}" in paths and not is_test(path):
+        return Tool.TERRAFORM
+    return Tool.EITHER
 
 
 def declaring_files(paths: Iterable[str], tool: Tool = Tool.EITHER) -> tuple[str, ...]:

@@ -1,0 +1,57 @@
+"""The variables of a test file, which can differ from those of the module."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from splat_ls.evaluate.evaluate import evaluate
+from splat_ls.evaluate.type_constraint import value_of_type
+from splat_ls.module.resolve import Resolver, look_up
+from splat_ls.syntax.items import Block, PlacedAttribute
+from splat_ls.value.scope import Names, Scope
+from splat_ls.value.value import Value, either, unknown_value
+
+
+def scope_in_test(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> Scope:
+    """Returns the scope of an attribute in a test file, whose top-level blocks are `file`."""
+    variables = _variables(module, file, placed)
+
+    def look_up_in_test(names: Names) -> tuple[Value, int] | None:
+        match names:
+            case "var", name, *_ if name in variables:
+                return variables[name], 2
+        return look_up(module, names)
+
+    return Scope(look_up_in_test)
+
+
+def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> dict[str, Value]:
+    """Returns the variables that the file declares or sets, as an attribute sees them."""
+    is_input = placed.blocks[-1].type == "variables"
+    visible_blocks = list(file)
+    if not is_input:
+        visible_blocks += placed.blocks[0].blocks  # An assertion also sees the `variables` of its `run`.
+    possible: dict[str, list[Value]] = defaultdict(list)
+    for block in visible_blocks:
+        for name, written in _definitions(block):
+            possible[name].append(written or unknown_value())
+
+    variables = {}
+    for name, values in possible.items():
+        in_module = module.value(f"var.{name}")
+        if not is_input:
+            # An assertion sees the value as it's written in OpenTofu, but with the module's type in Terraform.
+            values.append(in_module)
+        variables[name] = either(value.marked([value.sensitive, in_module.sensitive]) for value in values)
+    return variables
+
+
+def _definitions(block: Block) -> Iterator[tuple[str, Value | None]]:
+    """Yields the name and value of each variable in a `variable` or `variables` block."""
+    if block.type == "variable" and block.labels:
+        constraint = block.expression("type")
+        yield block.labels[0], value_of_type(constraint) if constraint else None
+    elif block.type == "variables":
+        for _, attribute in block.attributes:
+            yield attribute.name, evaluate(attribute.value, Scope()) if attribute.value else None
