@@ -3,87 +3,78 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from importlib import import_module
-from typing import BinaryIO, Final, TypeAlias
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 
 import click
 
+from splat_ls.cli.baseline import new_reports, write_baseline
+from splat_ls.cli.formats.github import github
+from splat_ls.cli.formats.gitlab import gitlab
+from splat_ls.cli.formats.ruff_json import json_statistics, ruff_json
+from splat_ls.cli.formats.sarif import sarif
 from splat_ls.cli.formats.text import concise, counted, full, statistics, summary
 from splat_ls.cli.links import Links
-from splat_ls.cli.linter import Linter, Selection
-from splat_ls.cli.options import given_paths
+from splat_ls.cli.linter import Linter
+from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.report import Report, echo
-from splat_ls.cli.targets import STDIN, STDIN_NAME, find_files
+from splat_ls.cli.targets import STDIN, find_files, given_paths
 from splat_ls.lint.settings import Severity
 
-Format: TypeAlias = "Callable[[Sequence[Report]], Iterable[str]]"
 
-_FOR_PEOPLE: Final[Mapping[str, Format]] = {"full": full, "concise": concise}
-_FOR_PROGRAMS: Final = {"json": "ruff_json", "sarif": "sarif", "github": "github", "gitlab": "gitlab"}
-"""Each format is a function in a file of the same name, which is only imported if it's asked for."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckOptions(FileOptions):
+    whole_modules: bool
+    output_format: str
+    only_count: bool
+    level: str
+    fail_level: str
+    exit_zero: bool
+    baseline: str | None
+    update_baseline: bool
+    jobs: int
 
 
-def check_command(
-    *,
-    paths: tuple[str, ...],
-    files_from: BinaryIO | None,
-    stdin_filename: str | None,
-    force_exclude: bool,
-    with_ignored: bool,
-    whole_modules: bool,
-    select: tuple[str, ...],
-    ignore: tuple[str, ...],
-    jobs: int | None,
-    baseline: str | None,
-    update_baseline: bool,
-    output_format: str,
-    only_count: bool,
-    level: str,
-    fail_level: str,
-    exit_zero: bool,
-) -> int:
+def check_command(options: CheckOptions) -> int:
     """Prints the findings in files and returns the exit status."""
-    if update_baseline and not baseline:
+    if options.update_baseline and not options.baseline:
         raise click.UsageError("--update-baseline needs --baseline FILE.")
-    linter = Linter(Selection(select, ignore, Severity(level)))
-    paths = given_paths(paths, files_from, stdin_filename)
-    files = find_files(
-        linter,
-        paths,
-        force_exclude=force_exclude,
-        with_ignored=with_ignored,
-        stdin_name=stdin_filename or STDIN_NAME,
-        whole_modules=whole_modules,
-    )
+    linter = Linter.of(options, level=Severity(options.level))
+    paths = given_paths(options)
+    files = find_files(linter, paths, options, whole_modules=options.whole_modules)
     links = Links(linter, files)
-    # Only this process has read standard input.
-    reports = links.merge(check_files(linter, links.files, 1 if STDIN in paths else jobs))
-    is_for_people = output_format in _FOR_PEOPLE
-    last = None
-    if baseline:
-        reports, last = _without_accepted(linter, baseline, reports, files, update=update_baseline)
-    if lines := list(_format(output_format, only_count=only_count)(reports)):
+    jobs = 1 if STDIN in paths else options.jobs  # Only this process has read standard input.
+    reports = links.merge(check_files(linter, links.files, jobs))
+
+    last_line = None
+    if options.baseline:
+        reports, last_line = _apply_baseline(linter, options.baseline, reports, files, update=options.update_baseline)
+    # After an error, "No findings" would mislead.
+    if last_line is None and (reports or not linter.problems.errors):
+        last_line = summary(reports, len(files), has_baseline=options.baseline is not None)
+
+    if lines := list(_formatted(reports, options)):
         echo("\n".join(lines))
-    linter.print_problems()
-    if files and (last or reports or not linter.errors):
-        echo(last or summary(reports, len(files), has_baseline=baseline is not None), err=not is_for_people)
-    if linter.errors:
+    linter.problems.print()
+    if files and last_line:
+        echo(last_line, err=options.output_format not in ("full", "concise"))
+
+    if linter.problems.errors:
         return 2
-    fails = any(report.finding.severity.reaches(Severity(fail_level)) for report in reports)
-    return int(fails and not exit_zero)
+    fails = any(report.finding.severity.reaches(Severity(options.fail_level)) for report in reports)
+    return 1 if fails and not options.exit_zero else 0
 
 
-def _without_accepted(
+def _apply_baseline(
     linter: Linter, baseline: str, reports: list[Report], files: Sequence[str], *, update: bool
 ) -> tuple[list[Report], str | None]:
-    """Returns the findings that a baseline doesn't have, and the summary if it was written."""
-    from splat_ls.cli.baseline import new_reports, write_baseline  # noqa: PLC0415 (It takes 10 ms.)
-
+    """Returns the findings that a baseline doesn't have. If it's written, there are none, but there's a summary."""
     try:
         if not update and os.path.exists(baseline):
             return new_reports(baseline, reports), None
+        if not linter.has_valid_settings(files):
+            return [], f"{baseline} wasn't written, because the settings are invalid."
         write_baseline(baseline, reports, files, linter)
     except (OSError, ValueError) as error:
         cause = error.strerror if isinstance(error, OSError) else error
@@ -91,11 +82,10 @@ def _without_accepted(
     return [], f"Wrote {counted(len(reports), 'finding')} to {baseline}."
 
 
-def _format(name: str, *, only_count: bool) -> Format:
-    if only_count and name != "json":
-        return statistics
-    if name in _FOR_PEOPLE:
-        return _FOR_PEOPLE[name]
-    function = "json_statistics" if only_count else _FOR_PROGRAMS[name]
-    found: Format = getattr(import_module(f"splat_ls.cli.formats.{_FOR_PROGRAMS[name]}"), function)
-    return found
+def _formatted(reports: Sequence[Report], options: CheckOptions) -> Iterable[str]:
+    if options.only_count:
+        return json_statistics(reports) if options.output_format == "json" else statistics(reports)
+    if options.output_format == "sarif":
+        return sarif(reports)
+    formats = {"full": full, "concise": concise, "json": ruff_json, "github": github, "gitlab": gitlab}
+    return formats[options.output_format](reports)

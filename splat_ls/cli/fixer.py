@@ -1,0 +1,116 @@
+"""Applies fixes in memory until none are left."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from splat_ls.cli.links import Links
+from splat_ls.cli.linter import CheckedFile, Linter, catching_crashes
+from splat_ls.cli.parallel import with_progress
+from splat_ls.cli.problem import Problems
+from splat_ls.cli.report import Report
+from splat_ls.fixes.fix import Fix, compatible
+from splat_ls.module.file_names import module_folder
+from splat_ls.text.span import apply_edits
+from splat_ls.workspace.call_graph import descendants
+
+_MAX_ROUNDS: Final = 20
+"""Overlapping fixes need another round, and so does each level of module calls."""
+
+
+@dataclass(slots=True)
+class Change:
+    """The old and new text of a file, and the number of findings that this fixes."""
+
+    old: str
+    new: str
+    count: int
+
+
+class Fixer:
+    """Edits the workspace's overlay. Each round only checks the modules that read a changed file."""
+
+    def __init__(self, linter: Linter, files: Sequence[str], *, unsafe: bool) -> None:
+        self._linter = linter
+        self._links = Links(linter, files)
+        self._unsafe = unsafe
+        self._checked: dict[str, CheckedFile] = {}  # By path.
+        self._descendants: dict[str, list[str]] = {}  # The modules that each module calls, directly or not.
+        self._readers: dict[str, set[str]] = {}  # The modules whose findings depend on a file, by its real path.
+
+    def fix(self) -> dict[str, Change]:
+        """Returns the changes by real path, in the order of the files."""
+        changes: dict[str, Change] = {}
+        for _ in range(_MAX_ROUNDS):
+            fixable = self._next_round()
+            if not fixable:
+                break
+            for path, reports in fixable.items():
+                text = reports[0].document.text
+                change = changes.setdefault(path, Change(old=text, new=text, count=len(reports)))
+                change.new = apply_edits(text, compatible(self._fix_of(report) for report in reports))
+            self.edit({path: changes[path].new for path in fixable})
+        return {path: changes[path] for path in self._links.targets.values() if path in changes}
+
+    def edit(self, texts: Mapping[str, str]) -> None:
+        """Replaces the texts of files, by real path, and invalidates the findings that depend on them."""
+        workspace = self._linter.workspace
+        stale: set[str] = set()
+        for path, text in texts.items():
+            workspace.open(workspace.open_path(path) or path, text)
+            stale |= self._readers[path]
+        self._checked = {path: result for path, result in self._checked.items() if module_folder(path) not in stale}
+
+    def reports(self) -> list[Report]:
+        """Returns the current findings."""
+        return self._links.merge(report for checked in self._check() for report in checked.reports)
+
+    def problems(self) -> Problems:
+        """Returns the current problems of the files."""
+        problems = Problems()
+        for checked in self._check():
+            problems.extend(checked.problems)
+            problems.warnings += checked.unparsed
+        return problems
+
+    def _fix_of(self, report: Report) -> Fix | None:
+        return report.finding.best_fix if self._unsafe else report.finding.safe_fix
+
+    def _next_round(self) -> dict[str, list[Report]]:
+        """Returns the findings to fix next, by real path.
+
+        Called modules come first, because fixing them can change the findings and fixes of their callers.
+        """
+        fixable = [report for report in self.reports() if self._fix_of(report)]
+        folders = {module_folder(report.path) for report in fixable}
+        innermost = {folder for folder in folders if folders.isdisjoint(self._descendants[folder])}
+        ready = innermost or folders  # In a cycle, no module is innermost.
+        by_file: dict[str, list[Report]] = {}
+        for report in fixable:
+            if module_folder(report.path) in ready:
+                by_file.setdefault(self._links.targets[report.path], []).append(report)
+        return by_file
+
+    def _check(self) -> list[CheckedFile]:
+        stale = [path for path in self._links.files if path not in self._checked]
+        for path in with_progress(stale, len(stale)):
+            self._checked[path] = self._linter.check(path)
+            self._record_dependencies(path)
+        return [self._checked[path] for path in self._links.files]
+
+    def _record_dependencies(self, path: str) -> None:
+        """Records that a file's module reads this file, its other files, and those of the modules that it calls."""
+        workspace = self._linter.workspace
+        folder = module_folder(path)
+        files = {path}
+        if folder not in self._descendants:
+            self._descendants[folder] = []
+            with catching_crashes(self._linter.problems, folder):
+                self._descendants[folder] = descendants(workspace, folder)
+            for module in (folder, *self._descendants[folder]):
+                files |= workspace.files_in(module)
+        for file in files:
+            self._readers.setdefault(os.path.realpath(file), set()).add(folder)

@@ -1,0 +1,56 @@
+"""Errors and warnings about the run itself, as opposed to findings."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import click
+
+from splat_ls.cli.report import echo, shown_path
+from splat_ls.text.markup import visible
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """A message for standard error. `line` counts from 1."""
+
+    message: str
+    path: str | None = None
+    line: int | None = None
+
+    def __str__(self) -> str:
+        if self.path is None:
+            return visible(self.message)
+        location = shown_path(self.path)
+        if self.line is not None:
+            location += f":{self.line}"
+        return f"{location}: {visible(self.message)}"
+
+
+class Problems:
+    """The problems of a file or a run. An error means that something couldn't be checked or written."""
+
+    def __init__(self) -> None:
+        self.errors: list[Problem] = []
+        self.warnings: list[Problem] = []
+
+    def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
+        self.errors.append(Problem(message, path, line))
+
+    def warn(self, message: str, path: str | None = None, line: int | None = None) -> None:
+        self.warnings.append(Problem(message, path, line))
+
+    def extend(self, other: Problems) -> None:
+        self.errors += other.errors
+        self.warnings += other.warnings
+
+    def by_level(self) -> list[tuple[str, Problem]]:
+        """Returns each distinct problem with its level, warnings first."""
+        warnings = [("warning", problem) for problem in dict.fromkeys(self.warnings)]
+        errors = [("error", problem) for problem in dict.fromkeys(self.errors)]
+        return warnings + errors
+
+    def print(self) -> None:
+        for level, problem in self.by_level():
+            colour = "red" if level == "error" else "yellow"
+            echo(f"{click.style(level, fg=colour)}: {problem}", err=True)

@@ -1,0 +1,29 @@
+"""A bug of ours is reported with its location, and the rest of the run goes on."""
+
+import pytest
+
+OLD = "locals {\n  old = var.hosts.*.id\n}\n"
+
+
+def crash(*_arguments):
+    raise OverflowError("a secret")
+
+
+@pytest.mark.parametrize(("command", "out"), [("check", "2 findings in 2 files"), ("fix", "Fixed 2 findings")])
+@pytest.mark.parametrize(
+    ("function", "name", "text", "location"),
+    [
+        ("syntax.build.Decimal", "a.tf", OLD + "locals {\n  a = var.builds.7654[*].id\n}", "a.tf:5"),
+        ("cli.linter.locate", "c.tf", 'resource "a_b" "c" { for_each = x }\nlocals { a = a_b.c[*].id }', "c.tf:2"),
+        ("cli.linter.is_valid_tfvars", "terraform.tfvars", "a = 1", "terraform.tfvars"),
+    ],
+)
+def test_a_crash(splat_ls, monkeypatch, command, out, function, name, text, location):
+    monkeypatch.setattr(f"splat_ls.{function}", crash)
+    splat_ls.write({"a.tf": OLD, "b/b.tf": OLD, name: text})
+    ran = splat_ls(command)
+    (error,) = ran.err.splitlines()
+    assert error.startswith(f"error: {location}: ")
+    assert error.endswith("because of an internal error (OverflowError)")
+    assert ran.status == 2
+    assert out in ran.out
