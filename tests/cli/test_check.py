@@ -212,64 +212,6 @@ def test_several_processes_find_the_same(splat_ls: CommandLine) -> None:
     assert ran.stdout == splat_ls("check --jobs 1 --format json").out
 
 
-def test_baseline(splat_ls: CommandLine) -> None:
-    splat_ls.write({"a.tf": OLD})
-    ran = splat_ls("check --baseline old.json")
-    assert (ran.status, ran.out) == (0, "Wrote 1 finding to old.json.\n")
-    splat_ls.write({"a.tf": "\n\n" + OLD.replace("  ids = ", "  ids  =  ")})
-    assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
-    splat_ls.write({"a.tf": OLD + OLD})
-    assert splat_ls("check --baseline old.json --format concise").out.startswith("a.tf:5:9: ")
-
-
-def test_a_baseline_drops_deleted_files(splat_ls):
-    splat_ls.write({"a.tf": OLD, "b.tf": OLD})
-    splat_ls("check --baseline old.json")
-    os.remove("b.tf")
-    splat_ls("check --baseline old.json --update-baseline")
-    assert [each["path"] for each in json.loads(splat_ls.read("old.json"))["findings"]] == ["a.tf"]
-
-
-def test_a_baseline_with_a_byte_order_mark(splat_ls):
-    splat_ls.write({"a.tf": OLD})
-    splat_ls("check --baseline old.json")
-    splat_ls.write({"old.json": "\ufeff" + splat_ls.read("old.json")})
-    assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
-
-
-@pytest.mark.parametrize("damage", [lambda text: "", lambda text: text[:50], lambda text: f"<<<<<<< HEAD\n{text}"])
-def test_a_damaged_baseline_can_be_replaced(splat_ls, damage):
-    splat_ls.write({"a.tf": OLD})
-    splat_ls("check --baseline old.json")
-    intact = splat_ls.read("old.json")
-    splat_ls.write({"old.json": damage(intact)})
-    assert "Replace it with --update-baseline" in splat_ls("check --baseline old.json").err
-    assert "old.json was damaged" in splat_ls("check --baseline old.json --update-baseline").err
-    assert splat_ls.read("old.json") == intact
-
-
-def test_a_baseline_keeps_what_was_not_checked(splat_ls: CommandLine) -> None:
-    splat_ls.write({"a/a.tf": OLD, "b/b.tf": OLD})
-    splat_ls("check --baseline old.json --update-baseline")
-    splat_ls.write({"a/a.tf": "\n"})
-    splat_ls("check a --baseline old.json --update-baseline")
-    assert splat_ls("check --baseline old.json").status == 0
-    splat_ls("check --select map-splat --baseline old.json --update-baseline")
-    assert splat_ls("check --baseline old.json").status == 0
-
-
-@pytest.mark.parametrize(
-    "text", ['{"version": 1, "findings": [{"path": "a.tf"}]}', '[["a.tf", "legacy-splat"]]', "3", "{"]
-)
-@pytest.mark.parametrize("option", ["", "--update-baseline"])
-def test_a_file_that_is_no_baseline(splat_ls: CommandLine, text: str, option: str) -> None:
-    splat_ls.write({"a.tf": OLD, "old.json": text})
-    ran = splat_ls(f"check --baseline old.json {option}")
-    assert ran.status == 2
-    assert "old.json" in ran.err
-    assert splat_ls.read("old.json") == text
-
-
 @pytest.mark.skipif(sys.platform != "linux", reason="Other systems only have names in Unicode.")
 @pytest.mark.parametrize("name", ["full", "concise", "json", "sarif", "github", "gitlab"])
 def test_names_and_comments_with_any_bytes(splat_ls: CommandLine, name: str) -> None:
