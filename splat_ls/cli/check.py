@@ -18,6 +18,7 @@ from splat_ls.cli.links import Links
 from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
+from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report, echo
 from splat_ls.cli.targets import STDIN, find_files, given_paths
 from splat_ls.lint.settings import Severity
@@ -40,6 +41,8 @@ def check_command(options: CheckOptions) -> int:
     """Prints the findings in files and returns the exit status."""
     if options.update_baseline and not options.baseline:
         raise click.UsageError("--update-baseline needs --baseline FILE.")
+    if options.only_count and options.output_format in ("sarif", "gitlab"):
+        raise click.UsageError(f"--statistics can't be combined with --format {options.output_format}. Use json.")
     linter = Linter.of(options, level=Severity(options.level))
     paths = given_paths(options)
     files = find_files(linter, paths, options, whole_modules=options.whole_modules)
@@ -54,7 +57,7 @@ def check_command(options: CheckOptions) -> int:
     if last_line is None and (reports or not linter.problems.errors):
         last_line = summary(reports, len(files), has_baseline=options.baseline is not None)
 
-    if lines := list(_formatted(reports, options)):
+    if lines := list(_formatted(reports, linter.problems, options)):
         echo("\n".join(lines))
     linter.problems.print()
     if files and last_line:
@@ -82,10 +85,10 @@ def _apply_baseline(
     return [], f"Wrote {counted(len(reports), 'finding')} to {baseline}."
 
 
-def _formatted(reports: Sequence[Report], options: CheckOptions) -> Iterable[str]:
+def _formatted(reports: Sequence[Report], problems: Problems, options: CheckOptions) -> Iterable[str]:
     if options.only_count:
         return json_statistics(reports) if options.output_format == "json" else statistics(reports)
     if options.output_format == "sarif":
-        return sarif(reports)
+        return sarif(reports, problems)
     formats = {"full": full, "concise": concise, "json": ruff_json, "github": github, "gitlab": gitlab}
     return formats[options.output_format](reports)

@@ -113,3 +113,42 @@ def test_braces_are_no_placeholders_in_sarif(splat_ls: CommandLine) -> None:
     splat_ls.write({"a.tf": "locals {\n  a = { b = 1 }.*.b\n}\n"})
     (result,) = json.loads(splat_ls("check --format sarif").out)["runs"][0]["results"]
     assert "{{ b = 1 }}" in result["message"]["text"]
+
+
+def test_code_is_no_link_in_sarif(splat_ls):
+    splat_ls.write({"a.tf": r'locals { a = x["\\[a](b)"].*.id }'})
+    (result,) = json.loads(splat_ls("check --format sarif").out)["runs"][0]["results"]
+    assert result["message"]["text"].endswith(r'`x\["\\\\\[a\](b)"\]\[*\].id`')
+
+
+def test_sarif_names_what_was_not_checked(splat_ls, report):
+    assert report("sarif")["runs"][0]["invocations"][0]["executionSuccessful"]
+    splat_ls.write({"a.tf": "locals {\n  a = x[*]id\n}\n"})
+    (invocation,) = report("sarif")["runs"][0]["invocations"]
+    (notification,) = invocation["toolExecutionNotifications"]
+    assert not invocation["executionSuccessful"]
+    assert notification["level"] == "error"
+    assert notification["message"]["text"].startswith("a.tf:2: Can't parse")
+    location = notification["locations"][0]["physicalLocation"]
+    assert location == {"artifactLocation": {"uri": "a.tf"}, "region": {"startLine": 2}}
+
+
+@pytest.mark.parametrize("name", ["sarif", "gitlab"])
+def test_formats_without_statistics(splat_ls, name):
+    ran = splat_ls(f"check --statistics --format {name}")
+    assert (ran.status, ran.out) == (2, "")
+
+
+@pytest.mark.parametrize(
+    ("value", "applicability", "applied_by"),
+    [
+        ("local.list.*.ips", "safe", ["fix", "fix --unsafe"]),
+        ("local.map[*].id", "unsafe", ["fix --unsafe"]),
+        ("local.list.*.ips[0]", "displayonly", []),
+    ],
+)
+def test_json_says_who_applies_a_fix(splat_ls, value, applicability, applied_by):
+    splat_ls.write({"a.tf": "locals {\n  list = [{ ips = [1] }]\n  map = { a = { id = 1 } }\n  a = " + value + "\n}"})
+    (finding,) = json.loads(splat_ls("check --format json").out)
+    assert finding["fix"]["applicability"] == applicability
+    assert [command for command in ("fix", "fix --unsafe") if splat_ls(f"{command} --diff").out] == applied_by

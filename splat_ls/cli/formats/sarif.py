@@ -6,6 +6,7 @@ Source: the specification by OASIS, and GitHub's manual, "SARIF support for code
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from inspect import cleandoc
@@ -13,6 +14,7 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from splat_ls import __version__
+from splat_ls.cli.problem import Problem, Problems
 from splat_ls.cli.report import HELP_URL, Region, Report, fingerprints, repository
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Severity
@@ -23,22 +25,31 @@ _SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
 _LEVELS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 
 
-def sarif(reports: Sequence[Report]) -> Iterator[str]:
+def sarif(reports: Sequence[Report], problems: Problems) -> Iterator[str]:
     driver = {
         "name": "splat-ls",
         "version": __version__,
         "informationUri": HELP_URL,
         "rules": [_rule(rule) for rule in RULES],
     }
-    prints = fingerprints(reports, folder := repository())
+    folder = repository()
     results = [
         {
             **_result(report, folder),
             "partialFingerprints": {"splat-ls/v1": sha256(repr(fingerprint).encode()).hexdigest()},
         }
-        for report, fingerprint in zip(reports, prints, strict=True)
+        for report, fingerprint in zip(reports, fingerprints(reports, folder), strict=True)
     ]
-    run = {"tool": {"driver": driver}, "columnKind": "unicodeCodePoints", "results": results}
+    invocation = {
+        "executionSuccessful": not problems.errors,
+        "toolExecutionNotifications": [_notification(level, problem, folder) for level, problem in problems.by_level()],
+    }
+    run = {
+        "tool": {"driver": driver},
+        "invocations": [invocation],
+        "columnKind": "unicodeCodePoints",
+        "results": results,
+    }
     yield json.dumps({"$schema": _SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2)
 
 
@@ -70,8 +81,20 @@ def _result(report: Report, folder: str) -> dict[str, Any]:
     return result
 
 
+def _notification(level: str, problem: Problem, folder: str) -> dict[str, Any]:
+    notification: dict[str, Any] = {"level": level, "message": _message(str(problem))}
+    if problem.path:
+        location: dict[str, Any] = {"artifactLocation": {"uri": _uri(problem.path, folder)}}
+        if problem.line:
+            location["region"] = {"startLine": problem.line}
+        notification["locations"] = [{"physicalLocation": location}]
+    return notification
+
+
 def _message(text: str) -> dict[str, str]:
-    """Returns a message without placeholders: `{0}` would be one."""
+    """Returns a message in which `{0}` is no placeholder, and `[text](address)` no link."""
+    if "](" in text:  # Otherwise, brackets need no escapes, which a viewer might show in every `[*]`.
+        text = re.sub(r"[\[\]\\]", r"\\\g<0>", text)
     return {"text": text.replace("{", "{{").replace("}", "}}")}
 
 
