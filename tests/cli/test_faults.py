@@ -1,4 +1,4 @@
-"""Writes that fail or are interrupted, and output that can't be printed."""
+"""Writes that fail, and output that can't be printed."""
 
 from __future__ import annotations
 
@@ -42,18 +42,6 @@ def test_fix_only_counts_what_it_has_written(splat_ls):
     assert (ran.returncode, ran.stderr) == (2, "error: a/a.tf: File too large\n")
     assert ran.stdout.endswith("\nFixed 1 finding in 1 file.\n100 findings left.\n")
     assert run("fix", preexec_fn=limit_file_size).stdout.endswith("\nNothing was fixed.\n100 findings left.\n")
-
-
-def test_an_interrupt_right_after_a_write_stops_fix(splat_ls, monkeypatch):
-    def interrupted(source, target, replace=os.replace):
-        replace(source, target)
-        raise KeyboardInterrupt
-
-    splat_ls.write({"a.tf": OLD, "b.tf": OLD})
-    monkeypatch.setattr(os, "replace", interrupted)
-    ran = splat_ls("fix")
-    assert (ran.status, ran.err) == (1, "Interrupted after fixing 1 finding in 1 file.\n\nAborted!\n")
-    assert (splat_ls.read("b.tf"), sorted(os.listdir())) == (OLD, ["a.tf", "b.tf"])
 
 
 @linux_only

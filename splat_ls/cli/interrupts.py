@@ -1,0 +1,49 @@
+"""Ends a command on Ctrl-C or SIGTERM, without leaving workers or temporary files behind."""
+
+from __future__ import annotations
+
+import os
+import signal
+from threading import Thread
+from typing import NoReturn
+
+
+class Interrupted(BaseException):
+    """A signal has arrived. click would turn a KeyboardInterrupt into status 1, which means findings."""
+
+    def __init__(self, signal_number: int) -> None:
+        self.signal_number = signal_number
+
+    def end_process(self) -> NoReturn:
+        """Ends by the same signal, so that a shell also stops the loop or script around the command."""
+        if os.name == "posix":
+            signal.signal(self.signal_number, signal.SIG_DFL)
+            signal.raise_signal(self.signal_number)
+        os._exit(128 + self.signal_number)  # On Windows, or as the first process of a container.
+
+
+def raise_on_signals() -> None:
+    """Makes Ctrl-C and SIGTERM raise Interrupted."""
+
+    def interrupt(number: int, _frame: object) -> NoReturn:
+        raise Interrupted(number)
+
+    for number in (signal.SIGINT, signal.SIGTERM):
+        if signal.getsignal(number) is not signal.SIG_IGN:  # A shell shields background jobs from Ctrl-C.
+            signal.signal(number, interrupt)
+
+
+def end_with_parent() -> None:
+    """Makes a worker process end when its parent does, even if that is killed."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    Thread(target=_wait_for_parent, daemon=True).start()
+
+
+def _wait_for_parent() -> NoReturn:
+    from multiprocessing import parent_process  # noqa: PLC0415 (Only workers need it.)
+
+    parent = parent_process()
+    assert parent is not None
+    parent.join()
+    os._exit(2)
