@@ -1,0 +1,36 @@
+"""Memory depends on the largest module, not on the number of modules."""
+
+import tracemalloc
+
+import pytest
+
+MODULE = "locals {\n  old = var.hosts.*.id\n  long = [" + "var.a.b, " * 500 + "]\n}\n"
+CHILD = 'locals {\n  m = { a = { id = "x" } }\n}\noutput "ids" {\n  value = local.m[*].id\n}\n'
+CALLER = 'module "m" {\n  source = "../m"\n}\nresource "terraform_data" "a" {\n  for_each = module.m.ids\n}\n'
+
+
+@pytest.fixture(autouse=True)
+def _free_after_each_module(monkeypatch):
+    monkeypatch.setattr("splat_ls.cli.linter._CACHE_BUDGET", -float("inf"))
+
+
+def peak_memory(splat_ls, command):
+    tracemalloc.start()
+    try:
+        assert splat_ls(command).status == 1
+        return tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+
+
+@pytest.mark.parametrize("command", ["check", "fix --diff"])
+def test_finished_modules_are_freed(splat_ls, command):
+    splat_ls.write({f"{name}/main.tf": MODULE for name in "abcdefgh"})
+    splat_ls(f"{command} a")  # Imports the command, and builds the parser.
+    assert peak_memory(splat_ls, command) < 2 * peak_memory(splat_ls, f"{command} a b")
+
+
+def test_callers_still_see_the_fixes_of_a_freed_module(splat_ls):
+    splat_ls.write({"a/main.tf": CALLER, "m/main.tf": CHILD, "z/main.tf": CALLER})
+    assert splat_ls("fix --unsafe").out == "Fixed 3 findings in 3 files.\n"
+    assert splat_ls("check").status == 0
