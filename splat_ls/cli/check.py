@@ -9,6 +9,7 @@ from dataclasses import dataclass
 import click
 
 from splat_ls.cli.baseline import new_reports, write_baseline
+from splat_ls.cli.callers import assign_var_files, files_of_callers
 from splat_ls.cli.formats.github import github
 from splat_ls.cli.formats.gitlab import gitlab
 from splat_ls.cli.formats.ruff_json import json_statistics, ruff_json
@@ -46,16 +47,21 @@ def check_command(options: CheckOptions) -> int:
     linter = Linter.of(options, level=Severity(options.level))
     paths = given_paths(options)
     files = find_files(linter, paths, options, whole_modules=options.whole_modules)
-    links = Links(linter, files)
+    caller_files = files_of_callers(linter, files, options) if options.whole_modules else []
+    assign_var_files(linter, files + caller_files, paths, options)
+
     jobs = 1 if STDIN in paths else options.jobs  # Only this process has read standard input.
-    reports = links.merge(check_files(linter, links.files, jobs))
+    reports = _findings(linter, files, jobs)
+    # A change can break a caller, but it's no reason to complain about the caller's style.
+    in_callers = _findings(linter, caller_files, jobs)
+    reports += [report for report in in_callers if report.finding.severity.reaches(Severity.WARNING)]
 
     last_line = None
     if options.baseline:
         reports, last_line = _apply_baseline(linter, options.baseline, reports, files, update=options.update_baseline)
     # After an error, "No findings" would mislead.
     if last_line is None and (reports or not linter.problems.errors):
-        last_line = summary(reports, len(files), has_baseline=options.baseline is not None)
+        last_line = summary(reports, len(files + caller_files), has_baseline=options.baseline is not None)
 
     if lines := list(_formatted(reports, linter.problems, options)):
         echo("\n".join(lines))
@@ -67,6 +73,11 @@ def check_command(options: CheckOptions) -> int:
         return 2
     fails = any(report.finding.severity.reaches(Severity(options.fail_level)) for report in reports)
     return 1 if fails and not options.exit_zero else 0
+
+
+def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
+    links = Links(linter, files)
+    return links.merge(check_files(linter, links.files, jobs))
 
 
 def _apply_baseline(

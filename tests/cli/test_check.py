@@ -236,7 +236,7 @@ def test_ignored_findings(splat_ls: CommandLine, comment: str) -> None:
     assert codes(splat_ls, "a.tf") == ["a.tf bracketed-splat", "a.tf legacy-splat"]
 
 
-@pytest.mark.parametrize("changed", ["main.tf", "terraform.tfvars", "a.auto.tfvars", "tests/a.tftest.hcl"])
+@pytest.mark.parametrize("changed", ["main.tf", "terraform.tfvars", "prod.tfvars", "tests/a.tftest.hcl"])
 def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
     hooks = (Path(__file__).parents[2] / ".pre-commit-hooks.yaml").read_text("utf-8")
     command, pattern = re.search(r"(?s)splat-ls-check-modules.*?entry: splat-ls (.*?)\n.*?files: (\S+)", hooks).groups()
@@ -301,3 +301,18 @@ def test_the_help_explains_every_option_that_has_an_effect():
     ]
     unexplained = {f"{name} {option.opts[0]}" for name, option in options if option.hidden or not option.help}
     assert unexplained == {"check --fix", "fix --jobs", "serve --clientProcessId"}
+
+
+def test_a_damaged_manifest_is_one_warning(splat_ls):
+    call = 'module "net" { source = "acme/net/aws" }\noutput "o" { value = module.net.ids[*] }\n'
+    splat_ls.write({"a.tf": call, "b.tf": NEW, ".terraform/modules/modules.json": "{"})
+    ran = splat_ls("check")
+    (warning,) = ran.err.splitlines()
+    assert warning.startswith("warning: .terraform")
+    assert ran.status == 0
+
+
+def test_workers_get_the_settings_of_the_command_line(splat_ls):
+    splat_ls.write({f"{number}/a.tf": OLD for number in range(100)} | {"ci.toml": "rules.legacy-splat = 'off'"})
+    command = [sys.executable, "-m", "splat_ls", "check", "--jobs", "2", "--config", "ci.toml"]
+    assert subprocess.check_output(command, text=True) == "No findings in 100 files.\n"

@@ -131,3 +131,10 @@ def announced(safe: int, unsafe: int, total: int) -> list[str]:
     if safe:
         return [f"{first} can be fixed with `splat-ls fix`{f', {unsafe} more with `--unsafe`' if unsafe else ''}."]
     return [f"{first} can be fixed with `splat-ls fix --unsafe`."] if unsafe else []
+
+
+@pytest.mark.parametrize("path", [".terraform/modules/net", ".terraform/modules/net/main.tf"])
+def test_installed_modules_are_never_changed(splat_ls, path):
+    splat_ls.write({".terraform/modules/net/main.tf": MODULE})
+    assert "belongs to an installed module" in splat_ls(f"fix {path}").err
+    assert splat_ls.read(".terraform/modules/net/main.tf") == MODULE

@@ -4,7 +4,7 @@ import tracemalloc
 
 import pytest
 
-MODULE = "locals {\n  old = var.hosts.*.id\n  long = [" + "var.a.b, " * 500 + "]\n}\n"
+MODULE = "locals {\n  old = var.hosts.*.id\n  long = [" + "var.a.b, " * 150 + "]\n}\n"
 CHILD = 'locals {\n  m = { a = { id = "x" } }\n}\noutput "ids" {\n  value = local.m[*].id\n}\n'
 CALLER = 'module "m" {\n  source = "../m"\n}\nresource "terraform_data" "a" {\n  for_each = module.m.ids\n}\n'
 
@@ -25,9 +25,9 @@ def peak_memory(splat_ls, command):
 
 @pytest.mark.parametrize("command", ["check", "fix --diff"])
 def test_finished_modules_are_freed(splat_ls, command):
-    splat_ls.write({f"{name}/main.tf": MODULE for name in "abcdefgh"})
+    splat_ls.write({f"{name}/main.tf": MODULE for name in "abcdef"})
     splat_ls(f"{command} a")  # Imports the command, and builds the parser.
-    assert peak_memory(splat_ls, command) < 2 * peak_memory(splat_ls, f"{command} a b")
+    assert peak_memory(splat_ls, command) < 1.5 * peak_memory(splat_ls, f"{command} a b")
 
 
 def test_callers_still_see_the_fixes_of_a_freed_module(splat_ls):

@@ -1,0 +1,52 @@
+"""The options that depend on which modules call which: `--modules` and `--var-file`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable
+from dataclasses import replace
+from pathlib import PurePath
+
+from splat_ls.cli.linter import CODES, Linter
+from splat_ls.cli.options import FileOptions
+from splat_ls.cli.targets import module_files, named_modules
+from splat_ls.module.file_names import module_folder
+from splat_ls.workspace.call_graph import CallerIndex
+from splat_ls.workspace.git import repository_root
+from splat_ls.workspace.workspace import Workspace
+
+
+def files_of_callers(linter: Linter, files: Iterable[str], options: FileOptions) -> list[str]:
+    """Returns the files of other modules that call those of `files`, in the repository or else the current folder."""
+    modules = set(map(module_folder, files))
+    roots = {repository_root(module) or os.getcwd() for module in modules}
+    callers = _caller_index(linter, roots).callers(modules)
+    return list(module_files(linter, sorted(callers), options))
+
+
+def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str], options: FileOptions) -> None:
+    """Applies `--var-file` to the modules that `paths` name, and to those that none of the others calls.
+
+    A plan only gives the values to its root module. A called module may use the same name for another variable.
+    """
+    settings = linter.workspace.all_settings
+    if options.var_files:
+        modules = set(map(module_folder, files))
+        index = _caller_index(linter, _outermost(modules))
+        uncalled = {module for module in modules if modules.isdisjoint(index.callers([module]))}
+        root_modules = frozenset(named_modules(paths, options) | uncalled)
+        settings.override(replace(settings.overrides, root_modules=root_modules))
+
+
+def _outermost(folders: set[str]) -> list[str]:
+    return [folder for folder in folders if folders.isdisjoint(map(str, PurePath(folder).parents))]
+
+
+def _caller_index(linter: Linter, roots: Iterable[str]) -> CallerIndex:
+    # Invalid settings are reported if their folder is checked, but not for a mere search.
+    workspace = Workspace(CODES, report=lambda _message: None, roots=roots)
+    workspace.all_settings.override(linter.workspace.all_settings.overrides)
+    index = CallerIndex(workspace)
+    for _ in index.pending:
+        pass
+    return index

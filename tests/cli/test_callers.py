@@ -1,0 +1,38 @@
+"""`check --modules` finds what a change breaks in other modules."""
+
+import os
+import subprocess
+
+OLD = "locals { old = var.hosts.*.id }\n"
+FILES = {
+    "net/main.tf": 'output "all" { value = { a = { id = 1 } } }\n',
+    "app/main.tf": 'module "net" { source = "../net" }\noutput "all" { value = module.net.all }\n' + OLD,
+    "prod/main.tf": 'module "app" { source = "../app" }\n',
+    "prod/outputs.tf": 'output "ids" { value = module.app.all[*].id }\n',
+    "other/main.tf": "locals { a = { a = { id = 1 } }[*].id }\n",
+    "other/.splat-ls.toml": "invalid",
+}
+
+
+def test_only_the_mistakes_of_callers_are_reported(splat_ls):
+    splat_ls.write(FILES)
+    ran = splat_ls("check --modules net/main.tf --format concise")
+    finding, _ = ran.out.splitlines()
+    assert finding.startswith("prod/outputs.tf:1:24: error[map-splat]")
+    assert (ran.status, ran.err) == (1, "")
+
+
+def test_callers_are_found_in_the_whole_repository(splat_ls):
+    splat_ls.write(FILES)
+    subprocess.run(["git", "init", "-q"], check=True)
+    os.chdir("net")
+    assert splat_ls("check --modules main.tf").out.startswith("../prod/outputs.tf:1:")
+    assert splat_ls("check --modules main.tf --exclude prod").status == 0
+
+
+def test_an_update_keeps_the_style_findings_of_callers(splat_ls):
+    splat_ls.write(FILES)
+    splat_ls("check app prod --baseline old.json")
+    before = splat_ls.read("old.json")
+    splat_ls("check --modules net/main.tf --baseline old.json --update-baseline")
+    assert splat_ls.read("old.json") == before

@@ -1,0 +1,60 @@
+"""`--var-file` and the setting `var-files`."""
+
+import pytest
+
+SWITCH = """\
+variable "on" { default = false }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+output "id" { value = terraform_data.a[0].id }
+"""
+FILES = {"main.tf": SWITCH, "env/on.tfvars": "on = true", "env/off.json": '{"on": false}'}
+
+
+@pytest.mark.parametrize("command", ["check", "fix"])
+@pytest.mark.parametrize(
+    ("setting", "options", "fails"),
+    [
+        ([], "", True),
+        ([], "--var-file env/on.tfvars", False),
+        ([], "--var-file env/on.tfvars --var-file env/off.json", True),
+        (["env/on.tfvars", "missing.tfvars"], "", False),
+        (["env/off.json"], "--var-file env/on.tfvars", False),
+    ],
+)
+def test_later_files_win(splat_ls, command, setting, options, fails):
+    splat_ls.write({**FILES, ".splat-ls.toml": f"var-files = {setting}"})
+    ran = splat_ls(f"{command} {options}")
+    assert ("fails-by-default" in ran.out) == fails
+    assert ran.err == ""
+
+
+def test_explain(splat_ls):
+    splat_ls.write(FILES)
+    assert "true" not in splat_ls("explain var.on").out
+    assert "true" in splat_ls("explain var.on --var-file env/on.tfvars").out
+
+
+def test_a_called_module_only_gets_the_values_if_it_is_named(splat_ls):
+    on = SWITCH.replace("false", "true")
+    splat_ls.write({"prod/main.tf": on + 'module "net" { source = "../net" }', "net/main.tf": on, "off": "on = false"})
+    finding, _ = splat_ls("check --var-file off --format concise").out.splitlines()
+    assert finding.startswith("prod/main.tf:3:")
+    assert splat_ls("check net prod --var-file off").out.startswith("net/main.tf:3:")
+
+
+@pytest.mark.parametrize("command", ["check", "fix", "explain var.on"])
+@pytest.mark.parametrize(
+    ("name", "cause"), [("missing", "No such file"), ("bad", "Can't parse"), ("main.tf", "This is a configuration")]
+)
+def test_an_invalid_file_is_an_error(splat_ls, command, name, cause):
+    splat_ls.write({**FILES, "bad": "a = my secret"})
+    ran = splat_ls(f"{command} --var-file {name}")
+    assert (ran.status, ran.out) == (2, "")
+    assert f"{name}: {cause}" in ran.err
+    assert "secret" not in ran.err
+
+
+def test_an_invalid_file_in_the_settings_is_a_warning(splat_ls):
+    splat_ls.write({"main.tf": "", "bad": "a = my secret", ".splat-ls.toml": "var-files = ['bad']"})
+    ran = splat_ls("check")
+    assert (ran.status, ran.err) == (0, "warning: bad: Can't parse this file. Its values may be ignored\n")
