@@ -44,10 +44,10 @@ class Guard:
     @property
     def reach(self) -> Tristate:
         """Whether the guarded node is evaluated."""
-        answers = [each.holds for each in self]
-        return (
-            Tristate.NO if Tristate.NO in answers else Tristate.UNKNOWN if Tristate.UNKNOWN in answers else self.holds
-        )
+        answers = [guard.holds for guard in self]
+        if Tristate.NO in answers:
+            return Tristate.NO
+        return Tristate.UNKNOWN if Tristate.UNKNOWN in answers else Tristate.YES
 
     @property
     def is_caught(self) -> bool:
