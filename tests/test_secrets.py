@@ -54,6 +54,19 @@ variable "word" {}
 resource "terraform_data" "keyed" { for_each = local.s }
 resource "terraform_data" "listed" { for_each = values(local.s) }
 resource "terraform_data" "off" { count = var.word == "" ? 1 : 0 }
+resource "aws_instance" "iterated" {
+  for_each = { for k, v in local.s : k => { inner = v, id = terraform_data.copy.id } }
+  tags     = { a = each.key, b = each.value.inner.a }
+  dynamic "key" {
+    for_each = [sensitive("hunter2")]
+    content { name = key.value }
+  }
+  dynamic "disk" {
+    for_each = local.s
+    content { name = [disk.key, disk.value.a] }
+  }
+}
+resource "terraform_data" "named" { for_each = toset([for k, v in local.s : k]) }
 resource "terraform_data" "copy" { input = local.s }
 """
 USES = [
@@ -72,6 +85,12 @@ USES = [
     "[for o in merge([local.s]...) : o.a]",
     'join(",", [for k, v in local.s : upper(k)])',
     "true ? { for k, v in local.s : k => [v] } : { for k, v in local.s : k => 1 }",
+    "[for k, v in local.s : { name = k, inner = v, id = terraform_data.copy.id }]",
+    "merge([for k, v in local.s : { (k) = merge(v, { a = 1 }) }]...)",
+    "[for o in [{ a = local.s, b = 1 }] : o.a]",
+    "[for o in tolist([null, local.s]) : o if o == null]",
+    "[for o in [1] : try(var.word.a, local.s)]",
+    "local.use_1[0]",
     "terraform_data.keyed[0].id",
     "{ for k, o in terraform_data.keyed : k => 1 }",
     "terraform_data.off[0].id",
@@ -104,8 +123,9 @@ def outputs(splat_ls, files):
     yield from (("explain", (use, splat_ls(f"explain {shlex.quote(use)}"))) for use in USES)
     file = Editor(splat_ls.folder).open("main.tf", MAIN)
     yield "diagnostics", file.findings
-    for word in re.finditer(r"(?<=[.\[])\w|for |\*|join|\b[kvo]\b", MAIN):
+    for word in re.finditer(r"(?<=[.\[])\w|for |\*|\w+\(|for_each|count|use_|\b[kvo]\b", MAIN):
         yield "hover", file.ask("hover", word.start())
+    for word in re.finditer(r"(?<=\.)(a|hunter3|id)\b|for |\*|join", MAIN):
         yield "completion", file.ask("completion", word.start())
         yield "actions", file.actions(word.start())
 

@@ -1,63 +1,83 @@
-"""Describes the result of `one`, `join`, `flatten` or `values` around a splat."""
+"""Describes the result of a function around a splat or `for`."""
 
 from __future__ import annotations
 
-from splat_ls.fixes.mismatch import has_at_most_one
-from splat_ls.ide.wording import elements
+from splat_ls.ide.loop_sentence import flattened_sentence, merged_sentence
+from splat_ls.ide.wording import elements, public_length
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
-from splat_ls.syntax.nodes import Call, Expression, For, Traversal, literal_text, unwrap
+from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
 
 
-def call_sentence(context: Context, call: Call) -> str | None:
-    """Returns what a function gives if it doesn't fail, None if it has nothing to do with a splat or a `for`."""
-    if len(call.arguments) != (2 if call.name == "join" else 1):
-        return None
-    argument = unwrap(call.arguments[-1])
-    if not (_is_list_maker(context, argument) or _is_source(context)):
-        return None
-    value, found = context.value(argument), splats(context.inside(argument))
-    is_optional = bool(found) and not found[0].site.rest and has_at_most_one(found[0])
-    is_optional |= isinstance(argument, For) and elements(context, argument.source).is_switch
-    count = elements(context, argument).count
-    match call.name:
-        case "one" | "join" if count == 1:
-            return "The only element"
-        case "one" if count == 0:
-            return "Null: there are no elements"
-        case "one":
-            return "The only element, or null" + ("" if is_optional else ". Fails if there are several")
-        case "join" if is_optional:
-            return "The only element, or an empty string if there's none"
-        case "join":
-            separator = (
-                "nothing" if literal_text(call.arguments[0]) == "" else as_code(context.one_line_of(call.arguments[0]))
-            )
-            return f"All elements in one string, with {separator} between them"
-        case "flatten" if value.each.is_single or value.each.is_map:
-            return "The list itself: there are no lists in it"
-        case "flatten":
-            return "One list with the elements of all inner lists"
-        case "values" if value.instances:
-            return "All instances, in the order of their keys"
-        case "values":
-            return "The values of the map, in the order of its keys"
-    return None
-
-
-def _is_list_maker(context: Context, argument: Expression) -> bool:
-    """Returns whether an argument is a `for`, or has a splat that does what it looks like."""
-    found = splats(context.inside(argument))
-    return isinstance(argument, For) or (bool(found) and all(each.role is not Role.MAP for each in found))
-
-
-def _is_source(context: Context) -> bool:
-    """Returns whether a splat or a `for` goes over the result."""
+def is_in_pipeline(context: Context, call: Call) -> bool:
+    """Returns whether a splat or `for` is among a call's arguments, at any depth, or goes over its result."""
+    if any(isinstance(node, For) or has_splat(node) for node in walk(call)):
+        return True
     match context.consumer:
-        case Traversal(source=source) as user:
-            return source is context.outer.node and bool(splats(context.inside(user)))
+        case Traversal(source=source) as traversal:
+            return source is context.outer.node and has_splat(traversal)
         case For(source=source):
             return source is context.outer.node
-        case _:
-            return False
+    return False
+
+
+def call_sentence(context: Context, call: Call) -> str:
+    """Returns what a function gives if it doesn't fail. It's empty for functions whose type says enough."""
+    arguments = [context.inside(argument).unwrapped for argument in call.arguments]
+    if any(splat.role is Role.MAP for argument in arguments for splat in splats(argument)):
+        return ""  # The only element of `one(map[*])` is the map, which no reader would expect.
+    match call.name, arguments:
+        case "merge", [maps] if call.expand:
+            sentence = merged_sentence(maps) or "One map with the entries of all maps in the list"
+            return f"{sentence}. If a key repeats, the last one wins"
+        case _ if call.expand:
+            return ""
+        case "one", [list_]:
+            return _one(list_)
+        case "join", [separator, list_]:
+            return _join(separator, list_)
+        case "flatten", [list_]:
+            return _flatten(list_)
+        case "values", [map_] if map_.value().instances:
+            return "All instances, in the order of their keys"
+        case "values", [_]:
+            return "The values of the map, in the order of its keys"
+    return ""
+
+
+def _one(list_: Context) -> str:
+    count = public_length(list_.value())
+    if count == 0:
+        return "Null: there are no elements"
+    if count == 1:
+        return "The only element"
+    if _has_at_most_one(list_):
+        return "The only element, or null"
+    return "The only element, or null. Fails if there are several"
+
+
+def _join(separator: Context, list_: Context) -> str:
+    if public_length(list_.value()) == 1:
+        return "The only element"
+    if _has_at_most_one(list_):
+        return "The only element, or an empty string if there's none"
+    between = "nothing" if separator.text == '""' else as_code(separator.text)
+    return f"All elements in one string, with {between} between them"
+
+
+def _flatten(list_: Context) -> str:
+    element = list_.value().each
+    if element.is_single or element.is_map:
+        return "The list itself: there are no lists in it"
+    return flattened_sentence(list_) or "One list with the elements of all inner lists"
+
+
+def _has_at_most_one(list_: Context) -> bool:
+    """Returns whether a splat or `for` goes over a switch, or a splat over one value."""
+    if isinstance(list_.node, For):
+        return elements(list_, list_.node.source).is_switch
+    found = splats(list_)
+    if not found or found[0].site.rest:
+        return False
+    return found[0].role is Role.SINGLE or elements(list_, found[0].site.source).is_switch

@@ -6,12 +6,16 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
+from splat_ls.ide.shape import type_of
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.instance_keys import is_switch
-from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.messages import as_code, short_code
 from splat_ls.semantic.references import whole_block
+from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.nodes import Call, Expression, unwrap
 from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Value
 
 _ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
@@ -34,19 +38,58 @@ class Elements:
 
 def elements(context: Context, source: Expression) -> Elements:
     """Returns the elements of what a splat or a loop in `context` goes over."""
-    value, source = context.value(source), unwrap(source)
-    if isinstance(source, Call) and source.name == "values" and len(source.arguments) == 1:
-        value, source = context.value(source.arguments[0]), source.arguments[0]
+    match unwrap(source):
+        case Call(name="values", arguments=(map_,)):
+            source = map_  # `values(aws_subnet.private)` still holds instances.
+    value = context.value(source)
     block = whole_block(context, source)
-    count = value.length if value.is_complete and may_show(value, Detail.KEYS) else None
-    name = "instance" if block or value.instances else "element"
-    return Elements(name, count, block is not None and is_switch(context.module, block))
+    return Elements(
+        name="instance" if block or value.instances else "element",
+        count=public_length(value),
+        is_switch=block is not None and is_switch(context.module, block),
+    )
+
+
+def public_length(value: Value) -> int | None:
+    """Returns the length of a collection, None if it's unknown or secret."""
+    return value.length if value.is_complete and may_show(value, Detail.KEYS) else None
+
+
+def each_element_of(source: Context, fallback: str | None = None) -> str:
+    """Returns ``each element of `var.zones` ``. `fallback` names a source that can't be quoted."""
+    assert isinstance(source.node, Expression)
+    each = f"each {elements(source, source.node).name}"
+    name = fallback
+    if may_show(source.value(), Detail.TYPE):  # Otherwise, the code might be `[sensitive("…")]`.
+        name = short_code(source.text) or fallback
+    return f"{each} of {name}" if name else each
+
+
+def key_noun(source: Value, name: str | None = None) -> str:
+    """Returns the noun for the first of two loop variables. In a set, that's the element again."""
+    if source.type.kind is Kind.SET:
+        return "value"
+    if source.is_sequence and Kind.SET not in source.type.kinds:
+        return "position"
+    if not source.is_map and name in COUNTERS:
+        return "index"  # `for i, host in var.untyped`
+    return "key"
+
+
+def value_noun(context: Context) -> str:
+    """Returns the noun for the type of a node: `string`, `list`, `object`, or just `value`."""
+    value = context.value()
+    if value.resource_type:
+        return "object"
+    outer_type = str(type_of(context)).partition("(")[0]
+    return {"any": "value", "tuple": "list"}.get(outer_type, outer_type)
 
 
 def of_path(path: str) -> str:
     """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
-    name = _ONE_NAME.fullmatch(path)
-    return f"the {as_code(name[1] or name[2])} of" if name else f"{as_code(path.removeprefix('.'))} of"
+    if name := _ONE_NAME.fullmatch(path):
+        return f"the {as_code(name[1] or name[2])} of"
+    return f"{as_code(path.removeprefix('.'))} of"
 
 
 def ordinal(index: int | None) -> str | None:

@@ -24,7 +24,8 @@ def code_span(text: str) -> str:
 def code_block(text: str, language: str) -> str:
     """Returns code on lines of its own, which nothing in it can end."""
     fence = _fence(text, 3)
-    return f"{fence}{language}\n{visible(text)}\n{fence}"
+    lines = "\n".join(map(visible, text.split("\n")))
+    return f"{fence}{language}\n{lines}\n{fence}"
 
 
 def _fence(text: str, least: int) -> str:

@@ -94,8 +94,16 @@ test("each example starts at something that's explained", async () => {
 
 test("a bare expression is explained and converted", async () => {
   await editorOf(page).fill("var.list[*].id");
-  await page.getByRole("button", { name: "[for o in var.list : o.id]" }).click();
+  await page.locator("#here pre", { hasText: "[for o in var.list : o.id]" }).waitFor();
+  await page.getByRole("button", { name: "Convert to a for expression" }).click();
   assert.equal(await editorOf(page).innerText(), "[for o in var.list : o.id]");
+});
+
+test("a long type has an attribute on each line", async () => {
+  const type = "object({ availability_zone = string, cidr_block = string, is_public = bool })";
+  await editorOf(page).fill(`variable "nets" { type = list(object({ subnet = ${type} })) }\nvar.nets[*].subnet`);
+  const shown = page.locator("#here pre", { hasText: "availability_zone" });
+  assert.match(await shown.innerText(), /^list\(object\(\{\n {2}availability_zone = string\n/);
 });
 
 test("an attribute without a block is checked and fixed", async () => {

@@ -54,6 +54,30 @@ def test_attributes(value: str, some: list[str]) -> None:
     assert bool(some) is bool(offered(value))
 
 
+@pytest.mark.parametrize(
+    ("value", "names"),
+    [
+        ("each.value.$0", ["labels", "node-pool", "taints"]),
+        ("each.value.taints[0].$0", ["key"]),
+        ('"${taint.value.k$0', ["key"]),
+        ("each.$0", []),
+        ("taint.$0", []),
+        ("rule.value.$0", []),
+    ],
+)
+def test_iterators_in_blocks_that_are_still_open(value, names):
+    _, found = completion(f"""
+resource "a" "b" {{
+  for_each = {{ for pool in var.pools : pool.node-pool => pool }}
+  dynamic "rule" {{
+    for_each = each.value.taints
+    iterator = taint
+    content {{
+      x = {value}
+""")
+    assert list(found.types if found else ()) == names
+
+
 def test_the_most_used_ones_come_first() -> None:
     assert [each.split()[0] for each in offered("aws_subnet.private[*].$0")[:3]] == [
         "id",

@@ -16,6 +16,7 @@ variable "on" { type = bool }
 variable "any" {}
 variable "zones" { type = list(string) }
 variable "names" { type = set(string) }
+variable "members" { type = map(list(string)) }
 variable "grid" { type = list(list(string)) }
 variable "users" { type = map(object({ mail = string })) }
 variable "region" {
@@ -107,29 +108,11 @@ var.any[*].id                            # The `id` of each element, if `var.any
 module.remote.ids[*].id                  # The `id` of each element, if `module.remote.ids` is a list
 concat(var.users[*], [])                 # A list with the whole map in it, or an empty list if it's null
 
-[for o in var.hosts : o.name]            # The `name` of each element
-[for host in var.hosts : host.name]      # The `name` of each host
-[for host in var.hosts : upper(host.name)]                    # `upper(host.name)` for each host
-[for host in var.hosts : host.name if host.gpu != null]       # The `name` of each host, if `host.gpu != null`
-[for host in var.hosts : host.name if var.on]                 # The `name` of each host. Empty if `var.on` is false
-[for host in var.hosts : [for nic in host.nics : nic.ip]]     # A list of lists: one for each host
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
 [for s in local.null_ : s.id]            # Fails: `local.null_` is null
-{ for host in var.hosts : host.name => host }                 # A map: each host, by `name`
-{ for host in var.hosts : host.name => host.nics... }    # A map of lists: the `nics` of each host, grouped by `name`
-{ for k, o in terraform_data.keyed : k => o.id }              # A map: the `id` of each of the 2 instances, by key
-{ for i, zone in var.zones : i => zone }                      # A map: each zone, by position
-{ for name in var.names : name => upper(name) }               # A map from each name to `upper(name)`
-
-[for k, v in var.users : k]              # The key of each element
-{ for name, user in var.users : name => user.mail }           # A map: the `mail` of each user, by name
-{ for k, v in var.users : k => v if var.on }                  # A map: each element, by key. Empty if `var.on` is false
-{ for k, v in var.users : k => v if v.mail != "" }            # A map: each element, by key, if `v.mail != ""`
-{ for i, zone in var.zones : zone => i } # A map from each zone to its position
-[for host in var.hosts : { a = host.name, b = 1 }]            # An object with `a` and `b` for each host
 [for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`. Probably meant:
 [for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae`. Probably meant:
-[for o in local.holes : try(o.id, "")]   # `try(o.id, "")` for each of the 2 elements
+[for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each hole
 
 terraform_data.only[*].id                # A list with the `id` of the only instance
 terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
@@ -149,6 +132,79 @@ flatten(var.hosts[*].nics)               # One list with the elements of all inn
 flatten(var.hosts[*].name)               # The list itself: there are no lists in it
 values(terraform_data.keyed)[*].id       # All instances, in the order of their keys
 values(var.users)[*].mail                # The values of the map, in the order of its keys
+"""
+LOOPS = """
+[for o in var.hosts : o.name]
+A list with the `name` of each host
+
+[for o in terraform_data.web : o.id]
+A list with the `id` of each of the 3 instances
+
+[for node_pool in var.any : upper(node_pool.name)]
+A list with `upper(node_pool.name)` for each node pool
+
+[for k, data in var.any : k]
+A list with the key of each element of `var.any`
+
+[for i, enabled in var.any : i]
+A list with the index of each element of `var.any`
+
+[for v in var.members : length(v)]
+A list with `length(v)` for each element of `var.members`
+
+[for host in var.hosts : host.name if host.gpu != null]
+A list with the `name` of each host, if `host.gpu != null`
+
+[for host in var.hosts : { a = host.name } if var.on]
+A list with one object for each host. Empty if `var.on` is false
+
+[for host in var.hosts : contains(["a list that's too long to quote"], host.name)]
+A list with one bool for each host
+
+[for host in var.hosts : [for nic in host.nics : nic.ip]]
+A list of lists, with the `ip` of each nic of each host
+
+[for host in var.hosts : { for zone in var.zones : zone => host.name }]
+A list of maps, with `host.name` for each zone and each host
+
+{ for host in var.hosts : host.name => host }
+A map from each host's `name` to that host
+
+{ for host in var.hosts : upper(host.name) => host.gpu }
+A map with the `gpu` of each host, keyed by `upper(host.name)`
+
+{ for host in var.hosts : host.name => host.nics... }
+A map of lists, grouped by `host.name`, with the `nics` of each host
+
+{ for k, o in terraform_data.keyed : k => o.id }
+A map from each instance's key to its `id`
+
+{ for i, zone in var.zones : zone => i }
+A map from each zone to its position
+
+{ for name in var.names : name => upper(name) }
+A map from each name to `upper(name)`
+
+{ for k, v in var.users : k => v if var.on }
+A map with all entries of `var.users`. Empty if `var.on` is false
+
+{ for k, v in var.users : k => v if v.mail != "" }
+A map with only the entries of `var.users` where `v.mail != ""`
+
+flatten([for host in var.hosts : [for nic in host.nics : { ip = nic.ip }]])
+One object for each nic of each host
+
+flatten([for role, members in var.members : [for member in members : "${role}/${member}"]])
+One string for each member of each role
+
+flatten([for host in var.hosts : host.nics == null ? [] : [for nic in host.nics : nic.ip]])
+One list with the `ip` of each nic of each host, unless it's filtered out
+
+flatten([for host in var.hosts : [for nic in host.nics : nic.ports]])
+One list with the elements of all inner lists
+
+merge([for host in var.hosts : { for nic in host.nics : nic.ip => host.name }]...)
+One map with an entry for each nic of each host. If a key repeats, the last one wins
 """
 LINES = [re.split(r"\s+# ", line) for line in SENTENCES.splitlines() if line]
 
@@ -209,12 +265,7 @@ def test_probably_meant_is_a_valid_fix(expression, meant):
 )
 def test_loop_variables(marked, expected):
     found = explained(marked.replace("$0", ""), marked.index("$0"))
-    assert (found and (found.sentence, found.type)) == expected
-
-
-def test_no_sentence_that_only_repeats_the_type():
-    found = explained('[for z in var.zones : format("a text that is too long to quote: %s", z)]', 1)
-    assert (found.sentence, found.type) == ("", "list(string)")
+    assert (found and (found.sentence, str(found.shape.type))) == expected
 
 
 @pytest.mark.parametrize(("tfvars", "value"), [("", "[20, 40]"), ("sizes = [{ gb = 8 }]", "[8]")])
@@ -222,6 +273,16 @@ def test_value_by_default(tmp_path, tfvars, value):
     (tmp_path / "terraform.tfvars").write_text(tfvars)
     file = Editor(tmp_path).open("main.tf", DECLARATIONS + "locals { x = var.sizes[*].gb }")
     assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\nBy default: `{value}`")
+
+
+@pytest.mark.parametrize("example", LOOPS.strip().split("\n\n"))
+def test_loop_sentences_start_with_the_result(example):
+    expression, sentence = example.split("\n")
+    assert said(expression, 1) == sentence
+
+
+def test_no_sentence_is_better_than_an_empty_one():
+    assert said('[for o in var.any : lookup(o, "a key that is too long to quote", null)]', 1) is None
 
 
 def test_probably_meant_keeps_the_order_like_the_fix():

@@ -2,8 +2,9 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.value.outline import single_line
 from splat_ls.value.scope import Scope
-from splat_ls.value.shown import shown, shown_type
+from splat_ls.value.shown import shown, type_outline
 from tests.support.answer import evaluated
 
 
@@ -34,17 +35,19 @@ def test_shown(text: str, width: int, expected: str | None) -> None:
         ('["a", null]', "list(string)"),
         ('[1, "a"]', "tuple([number, string])"),
         ("[[1], [2, 3]]", "list(list(number))"),
-        ("[{ a = 1 }, { b = 2 }]", "list(map(number))"),
+        ("[{ a = 1 }, { b = 2 }]", "list(object({ a = number, b = number }))"),
         ('[{ a = 1 }, "b"]', "list(any)"),
         ("toset([1])", "set(number)"),
         ("tomap({ a = 1 })", "map(number)"),
         ('{ for o in var.x : o => "a" }', "map(string)"),
         ('{ a = 1, b = "x" }', "object({ a = number, b = string })"),
         ("{ a_long_name = 1, another_long_name = 2 }", "object({ a_long_name = number, … })"),
-        ("{ a_name_that_is_much_too_long = 1 }", "object"),
+        ("{ a_name_that_is_much_too_long = 1 }", "object({ … })"),
+        ("merge(var.x, { a = 1 })", "object({ a = number, … })"),
+        ("[sensitive({ secret = 1 })]", "list(object)"),
         ("[var.x]", "list(any)"),
         ("null", "any"),
     ],
 )
 def test_shown_type(text: str, expected: str) -> None:
-    assert shown_type(evaluated(text, Scope()).type, 40) == expected
+    assert single_line(type_outline(evaluated(text, Scope())), 40) == expected

@@ -13,7 +13,7 @@ const SHOWN_FINDINGS = 100;
 
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
-const RESULT = /^(?:(?<label>By default): )?(`+)(?!`)( ?)(?<equals>= )?(?<text>(?:(?!\2).)*)\3\2$/;
+const RESULT = /^(?<label>Type|Value|By default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5)$/s;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -95,7 +95,7 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   const code = parts.map((part) => CODE_BLOCK.exec(part)?.[2]).find(Boolean);
   const results = parts.flatMap((part) => {
     const found = RESULT.exec(part)?.groups;
-    return found ? [{ label: found.label ?? (found.equals ? "Value" : "Type"), text: found.text! }] : [];
+    return found ? [{ label: found.label!, text: found.line ?? found.lines! }] : [];
   });
   const { start, end } = hover.range!;
   return { range: { from: plugin.fromPosition(start), to: plugin.fromPosition(end) }, sentence, code, results };
@@ -132,10 +132,8 @@ function* explanation({ sentence = "", code, results = [] }: Meaning, view: Edit
   const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
   const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
   const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));
-  const same = isWrong ? undefined : actions.find(({ title }) => title === `Use \`${code}\``);
-  const others = actions.filter((action) => action !== same && !ignores.includes(action));
-  const fixes = others.filter(({ kind }) => kind === "quickfix");
-  const rewrites = isWrong ? [] : others.filter(({ kind }) => kind !== "quickfix");
+  const fixes = actions.filter((action) => action.kind === "quickfix" && !ignores.includes(action));
+  const rewrites = isWrong ? [] : actions.filter(({ kind }) => kind !== "quickfix");
   if (isSame && sentence !== "") {
     yield element("p", "sentence", ...inline(sentence));
   }
@@ -145,7 +143,7 @@ function* explanation({ sentence = "", code, results = [] }: Meaning, view: Edit
   }
   if (code !== undefined && (isSame ? !isWrong : fixes.length === 0)) {
     yield element("h2", "", sentence.endsWith("Probably meant:") ? "Probably meant" : "The same as");
-    yield same ? buttons(view, [same]) : element("pre", "", colored(code));
+    yield element("pre", "", colored(code));
   }
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
     if (group.length > 0) {

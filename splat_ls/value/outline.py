@@ -1,0 +1,167 @@
+"""Lays out nested code in limited space. Inner levels are cut before outer names."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from textwrap import wrap
+from typing import Final, NamedTuple, TypeAlias
+
+_INDENT: Final = "  "
+_MIN_HEIGHT: Final = 4
+"""Fewer lines would hold little but brackets."""
+_MAX_PADDED_NAME: Final = 32
+"""Longer names aren't aligned with the others, since that would leave no room for any value."""
+
+Outline: TypeAlias = "Group | str"
+
+
+class Entry(NamedTuple):
+    """An attribute, or an element if it has no name."""
+
+    content: Outline
+    name: str = ""
+
+    def label(self, padding: int = 0) -> str:
+        return f"{self.name:{padding}} = " if self.name else ""
+
+
+@dataclass(frozen=True, eq=False)
+class Group:
+    """Entries between brackets, such as `list(object({` and `}))`."""
+
+    opener: str
+    entries: Sequence[Entry]
+    closer: str
+
+    @cached_property
+    def padding(self) -> int:
+        """The width of the names, if each entry has its own line."""
+        longest = max((len(entry.name) for entry in self.entries), default=0)
+        return min(longest, _MAX_PADDED_NAME)
+
+    @property
+    def height(self) -> int:
+        """The number of lines, if each entry and each bracket has one."""
+        return len(self.entries) + 2
+
+    def __str__(self) -> str:
+        """Returns the whole group on one line."""
+        return self.around([f"{entry.label()}{entry.content}" for entry in self.entries])
+
+    def around(self, texts: Sequence[str]) -> str:
+        gap = " " if texts and self.opener.endswith("{") else ""
+        return f"{self.opener}{gap}{', '.join(texts)}{gap}{self.closer}"
+
+
+def in_call(function: str, argument: Outline) -> Outline:
+    """Returns `function(argument)`, which takes no more lines than the argument."""
+    if isinstance(argument, str):
+        return f"{function}({argument})"
+    return replace(argument, opener=f"{function}({argument.opener}", closer=f"{argument.closer})")
+
+
+def single_line(outline: Outline, width: int) -> str:
+    """Returns as much as fits in about `width` characters."""
+    whole = str(outline)
+    if len(whole) <= width:
+        return whole
+    if isinstance(outline, str):
+        return f'{whole[: max(width - 2, 1)]}…"' if whole.startswith('"') else whole
+
+    # Each entry starts in its shortest form. Those that fit then share the spare room, from left to right.
+    texts: list[str] = []
+    for entry in outline.entries:
+        texts.append(entry.label() + _shortest(entry.content))
+        if len(outline.around(texts)) > width:
+            return _first_entries(outline, width)
+    for position, entry in enumerate(outline.entries):
+        spare = width - len(outline.around(texts))
+        texts[position] = entry.label() + single_line(entry.content, len(_shortest(entry.content)) + spare)
+    return outline.around(texts)
+
+
+def lay_out(outline: Outline, *, width: int, height: int) -> str:
+    """Returns one line if that's enough, and otherwise an entry on each of at most `height` lines."""
+    if isinstance(outline, str):
+        return single_line(outline, width * 3)  # A long string can wrap a little.
+    if len(str(outline)) <= width or height < _MIN_HEIGHT:
+        return single_line(outline, width)
+    if outline.height > height:
+        return "\n".join(_crowded_lines(outline, width, height))
+    return "\n".join(_lines(outline, width, _groups_to_expand(outline, width, height)))
+
+
+def _shortest(outline: Outline) -> str:
+    if isinstance(outline, str):
+        return outline
+    return min(str(outline), outline.around(["…"]), key=len)
+
+
+def _first_entries(group: Group, width: int) -> str:
+    """Returns the entries that fit on a line, followed by `…`."""
+    texts: list[str] = []
+    for entry in group.entries:
+        room = width - len(group.around([*texts, entry.label(), "…"]))
+        if len(_shortest(entry.content)) > room:
+            break
+        texts.append(entry.label() + single_line(entry.content, room))
+    return group.around([*texts, "…"])
+
+
+def _groups_to_expand(root: Group, width: int, height: int) -> set[Group]:
+    """Chooses the groups that get a line for each entry: those that are too wide, outer ones first."""
+    expanded = set()
+    spare_lines = height - 1
+    waiting = deque([(root, width)])
+    while waiting:
+        group, width = waiting.popleft()
+        extra_lines = group.height - 1
+        if extra_lines > spare_lines:
+            continue
+        spare_lines -= extra_lines
+        expanded.add(group)
+        for entry in group.entries:
+            if isinstance(entry.content, Group) and len(str(entry.content)) > _room(entry, group, width):
+                waiting.append((entry.content, width - len(_INDENT)))
+    return expanded
+
+
+def _lines(group: Group, width: int, expanded: Collection[Group]) -> Iterator[str]:
+    yield group.opener
+    for entry in group.entries:
+        if isinstance(entry.content, Group) and entry.content in expanded:
+            lines = list(_lines(entry.content, width - len(_INDENT), expanded))
+        else:
+            lines = [single_line(entry.content, _room(entry, group, width))]
+        lines[0] = entry.label(group.padding) + lines[0]
+        if group.opener.endswith("["):
+            lines[-1] += ","
+        yield from (_INDENT + line for line in lines)
+    yield group.closer
+
+
+def _room(entry: Entry, group: Group, width: int) -> int:
+    """Returns the width that's left for the content of an entry on its own line."""
+    return width - len(f"{_INDENT}{entry.label(group.padding)},")
+
+
+def _crowded_lines(group: Group, width: int, height: int) -> list[str]:
+    """Lays out a group with more entries than lines. A comment names those that are left out, or counts them."""
+    count, comment = _overflow(group.entries, width, height - 2)
+    *lines, closer = _lines(replace(group, entries=group.entries[:count]), width, expanded=())
+    return [*lines, *comment, closer]
+
+
+def _overflow(entries: Sequence[Entry], width: int, height: int) -> tuple[int, list[str]]:
+    """Returns how many entries get a line, and the comment about the others."""
+    margin = f"{_INDENT}# "
+    for count in range(height - 1, 0, -1):
+        names = ", ".join(entry.name for entry in entries[count:] if entry.name)
+        comment = wrap(names, width, initial_indent=f"{margin}and ", subsequent_indent=margin, break_on_hyphens=False)
+        if comment and count + len(comment) <= height:
+            return count, comment
+    count = height - 1
+    return count, [f"{margin}and {len(entries) - count} more"]
