@@ -14,21 +14,22 @@ from splat_ls.module.file_names import module_folder
 from splat_ls.module.module import Module
 from splat_ls.server import to_lsp
 from splat_ls.server.file import File, Files
+from splat_ls.server.notices import Notices
 from splat_ls.server.to_lsp import capability
 from splat_ls.text.span import Span
 from splat_ls.workspace.files import file_key
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
-from splat_ls.workspace.walk import is_downloaded
 from splat_ls.workspace.workspace import Workspace
 
 _NOT_PORTABLE: Final = "This edits a linked file, and could break another module that uses it"
 
 
 class CodeActions:
-    def __init__(self, workspace: Workspace, files: Files, client: types.ClientCapabilities) -> None:
+    def __init__(self, workspace: Workspace, files: Files, client: types.ClientCapabilities, notices: Notices) -> None:
         self._workspace = workspace
         self._files = files
         self._client = client
+        self._notices = notices
         self._is_shared: dict[str, bool] = {}  # By path.
 
     def invalidate(self) -> None:
@@ -54,7 +55,8 @@ class CodeActions:
         """Yields the actions for a span. One that edits a linked file must also be offered in an empty module."""
         findings = file.findings()
         tests = self._workspace.tests(module_folder(file.path))
-        actions_in = partial(actions, file.path, file.tree, span=span, only=only)
+        on_crash = partial(self._notices.add_crash, f"A code action in {file.path} is missing")
+        actions_in = partial(actions, file.path, file.tree, span=span, only=only, on_crash=on_crash)
         found = actions_in(file.module, findings, tests=tests)
         shared = self._shared({path for action in found for path in action.edits})
 
@@ -89,7 +91,7 @@ class CodeActions:
             return False
         if action.disabled:
             return bool(support and support.disabled_support)
-        return not any(is_downloaded(file_key(path)) for path in action.edits)
+        return not any(self._workspace.is_installed(file_key(path)) for path in action.edits)
 
     def _convert(self, action: Action, file: File) -> types.CodeAction:
         diagnostic = None

@@ -38,6 +38,16 @@ def test_other_attributes_keep_their_findings_and_fixes(tmp_path):
     assert editor.messages == [f"splat-ls: {tmp_path / 'main.tf'}:3: {REASON}"]
 
 
+def test_a_reference_that_crashes_does_not_cost_the_quick_fix_of_another(tmp_path):
+    text = """resource "terraform_data" "x" { count = 1 }
+output "a" { value = upper(terraform_data.x.id) }
+output "b" { value = [terraform_data.x.id, var.crash] }
+"""
+    file = Editor(tmp_path).open("main.tf", text)
+    assert "upper(terraform_data.x[0].id)" in file.after(file.actions(text.index(".id"))[0])
+    assert file.actions(text.index("crash")) == []
+
+
 async def test_the_rest_of_the_workspace_is_fixed(tmp_path):
     write(tmp_path, {"a/main.tf": TEXT, "b/main.tf": TEXT.replace("crash", "fine")})
     editor = Editor(tmp_path)
