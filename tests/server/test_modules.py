@@ -217,3 +217,18 @@ def test_callers_with_unusual_sources(editor, tmp_path, source, codes):
     write(tmp_path, {"a.tf": f'module "m" {{ source = "{source}" }}\nlocals {{ ids = module.m.o[*].id }}\n'})
     editor.open("child/a.tf", 'output "o" { value = { a = { id = 1 } } }\n')
     assert editor.codes("a.tf") == codes
+
+
+def test_a_comment_moves_related_locations_but_does_not_recheck_callers(editor, tmp_path):
+    call = 'module "m" { source = "../child" }\n'
+    mistake = "locals { ids = module.m.o[*].id }\n"
+    write(tmp_path, {"a/a.tf": call + mistake, "b/b.tf": call})
+    child = editor.open("child/a.tf", 'output "o" {\n  value = { a = { id = 1 } }\n}\n')
+    write(tmp_path, {"b/b.tf": call + mistake})  # Not reported to the server, so only a new check finds it.
+
+    child.edit((0, 0, "# A comment\n"))
+    (finding,) = editor.findings[(tmp_path / "a/a.tf").as_uri()]
+    assert finding["relatedInformation"][0]["location"]["range"]["start"] == child.position(child.text.index("output"))
+    assert editor.codes("b/b.tf") == []
+    child.replace("1", "2")
+    assert editor.codes("b/b.tf") == ["map-splat"]
