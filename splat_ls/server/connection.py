@@ -14,8 +14,8 @@ class Connection:
     Findings wait for a pause in typing only if an event loop is running, as it always is in Pyodide.
     """
 
-    def __init__(self, send: Callable[[str], object]) -> None:
-        self._protocol = SplatServer().protocol
+    def __init__(self, send: Callable[[str], object], poll_seconds: float | None = None) -> None:
+        self._protocol = SplatServer(poll_seconds=poll_seconds).protocol
         self._protocol.set_writer(_Writer(send), include_headers=False)
 
     def receive(self, message: str) -> None:

@@ -39,6 +39,24 @@ for _, name in ipairs({ "new.tf", "new.tofu" }) do
   passes(name, function() return has("legacy-splat") end)
 end
 
+local folder = vim.fn.tempname()
+local function git(...)
+  local identity = { "git", "-c", "user.name=Test", "-c", "user.email=test@example.com" }
+  assert(vim.system(vim.list_extend(identity, { ... }), { cwd = folder }):wait().code == 0)
+end
+vim.fn.mkdir(folder)
+git("init")
+vim.fn.writefile({ "locals { ids = var.hosts[*].id }" }, folder .. "/main.tf")
+for _, kind in ipairs({ "list", "map" }) do
+  vim.fn.writefile({ ('variable "hosts" { type = %s(any) }'):format(kind) }, folder .. "/variables.tf")
+  git("add", ".")
+  git("commit", "--message", kind)
+end
+vim.cmd.edit({ folder .. "/main.tf", bang = true })
+passes("before git checkout", function() return has("map-splat") end)
+git("checkout", "HEAD~")
+passes("after git checkout", function() return not has("map-splat") end)
+
 if #vim.api.nvim_get_runtime_file("lua/splat_ls/health.lua", false) > 0 then
   vim.cmd.checkhealth("splat_ls")
   passes("health", function() return shows("OK .*splat-ls \\d") and shows("OK Running") and not shows("WARNING\\|ERROR") end)

@@ -6,6 +6,10 @@ import { withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
+const BACKUP = `variable "on" { default = true }
+resource "terraform_data" "backup" { count = var.on ? 1 : 0 }
+output "backup" { value = terraform_data.backup[0].id }
+`;
 
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");
@@ -65,6 +69,14 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
     await page.waitForTimeout(500);
   }
   step("fix all on save");
+
+  writeFileSync(path.join(folder, "prod.tfvars"), "on = false\n");
+  writeFileSync(path.join(folder, "backup.tf"), BACKUP);
+  configure({ "splatLs.var-files": ["prod.tfvars"] });
+  await page.keyboard.press("Control+Shift+M");
+  await page.locator(".markers-panel .monaco-list-row", { hasText: "fails-by-default" }).waitFor();
+  await page.keyboard.press("Control+Shift+M");
+  step("var files");
 
   configure({ "files.defaultLanguage": "terraform" });
   const mode = page.locator("#status\\.editor\\.mode", { hasText: "Terraform" });

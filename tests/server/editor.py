@@ -41,6 +41,7 @@ class Editor:
         workspace_edit: Json = None,
         *,
         watches: bool = True,
+        poll_seconds: float | None = None,
         applies_edits: bool = True,
         text_document: Mapping[str, Json] = MappingProxyType({}),
     ) -> None:
@@ -56,7 +57,7 @@ class Editor:
         self._answers: dict[int, Json] = {}
         self._folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
         self._heard = asyncio.Event()
-        self._connection = Connection(self._receive)
+        self._connection = Connection(self._receive, poll_seconds)
         workspace = {
             "applyEdit": applies_edits,
             "configuration": True,

@@ -1,0 +1,77 @@
+"""Changes that other programs make, with an editor that reports them and with one that doesn't."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.server.editor import Editor
+from tests.workspace.support import write
+
+MANIFEST = ".terraform/modules/modules.json"
+SOURCE = "git::https://example.com/net.git"
+CALL = f'module "net" {{ source = "{SOURCE}" }}\nlocals {{ ids = module.net.subnets[*].id }}\n'
+INSTALLED = {
+    ".terraform/modules/net/main.tf": 'output "subnets" { value = { a = { id = 1 } } }\nlocals { a = var.m.*.a }\n',
+    MANIFEST: json.dumps({"Modules": [{"Key": "net", "Source": SOURCE, "Dir": ".terraform/modules/net"}]}),
+}
+SWITCH = """variable "on" { default = true }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+output "id" { value = terraform_data.a[0].id }
+"""
+
+
+@pytest.fixture(params=["watched", "polled"])
+async def editor(request, tmp_path):
+    settings = {"var-files": ["env/prod.tfvars"]}
+    if request.param == "watched":
+        return Editor(tmp_path, settings=settings)
+    return Editor(tmp_path, settings=settings, watches=False, poll_seconds=0.01)
+
+
+def change_on_disk(editor, files):
+    write(editor.root, files)
+    if editor.registered:
+        editor.file_changed(*files)
+
+
+async def test_a_new_init(editor):
+    file = editor.open("main.tf", CALL)
+    await editor.until(lambda: file.checked)
+    assert file.codes == []
+    change_on_disk(editor, INSTALLED)
+    await editor.until(lambda: file.codes == ["map-splat"])
+    assert editor.published == ["main.tf", "main.tf"]
+
+
+async def test_a_damaged_manifest_gets_one_warning(editor):
+    write(editor.root, {**INSTALLED, MANIFEST: "{"})
+    file = editor.open("main.tf", CALL)
+    await editor.until(lambda: file.checked == 1)
+    file.edit((0, 0, "\n"))
+    await editor.until(lambda: file.checked == 2)
+    change_on_disk(editor, INSTALLED)
+    await editor.until(lambda: file.codes == ["map-splat"])
+    (message,) = editor.messages
+    assert "modules.json" in message
+
+
+async def test_a_var_file_is_added_and_changed(editor):
+    file = editor.open("main.tf", SWITCH)
+    await editor.until(lambda: file.checked)
+    change_on_disk(editor, {"env/prod.tfvars": "on = false\n"})
+    await editor.until(lambda: file.codes == ["fails-by-default"])
+    change_on_disk(editor, {"env/prod.tfvars": "on = true\n"})
+    await editor.until(lambda: file.codes == [])
+
+
+def test_the_setting_var_files_applies_at_once_and_to_unsaved_text(tmp_path):
+    write(tmp_path, {"env/prod.tfvars": "on = false\n"})
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", SWITCH)
+    assert file.codes == []
+    editor.tell("workspace/didChangeConfiguration", {"settings": {"splat-ls": {"var-files": ["env/prod.tfvars"]}}})
+    assert file.codes == ["fails-by-default"]
+    editor.open("env/prod.tfvars", "on = false\n", "terraform-vars").replace("false", "true")
+    assert file.codes == []
