@@ -13,11 +13,10 @@ from splat_ls.ide.code_actions import Action, actions
 from splat_ls.module.file_names import module_folder
 from splat_ls.module.module import Module
 from splat_ls.server import to_lsp
-from splat_ls.server.file import File, Files
+from splat_ls.server.file import File, Files, is_editable
 from splat_ls.server.notices import Notices
 from splat_ls.server.to_lsp import capability
 from splat_ls.text.span import Span
-from splat_ls.workspace.files import file_key
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
 from splat_ls.workspace.workspace import Workspace
 
@@ -91,7 +90,7 @@ class CodeActions:
             return False
         if action.disabled:
             return bool(support and support.disabled_support)
-        return not any(self._workspace.is_installed(file_key(path)) for path in action.edits)
+        return all(is_editable(self._workspace, path) for path in action.edits)
 
     def _convert(self, action: Action, file: File) -> types.CodeAction:
         diagnostic = None
