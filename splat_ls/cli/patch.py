@@ -5,13 +5,14 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 from difflib import unified_diff
+from io import StringIO
 from typing import Final
 
 import click
 
 from splat_ls.workspace.patterns import relative_path
 
-_ESCAPES: Final = {**{ord(mark): f"\\{mark}" for mark in '"\\'}, 9: "\\t", 10: "\\n", 13: "\\r"}
+_ESCAPES: Final = {'"': r"\"", "\\": r"\\", "\t": r"\t", "\n": r"\n", "\r": r"\r"}
 
 
 def patches(texts: Mapping[str, tuple[str, str]]) -> tuple[str, str]:
@@ -37,15 +38,24 @@ def patch(path: str, old: str, new: str) -> str:
 
 def _lines(text: str) -> list[str]:
     """Splits a text after each newline, and nowhere else."""
-    *lines, last = text.split("\n")
-    return [*(f"{line}\n" for line in lines), *([last] if last else [])]
+    return StringIO(text, newline="\n").readlines()
 
 
 def _name(side: str, path: str) -> str:
     """Returns a file name as git writes it: in quotes if it has special characters, and with a tab after spaces."""
     name = f"{side}/{path}"
-    quoted = "".join(
-        _ESCAPES.get(byte) or (chr(byte) if 32 <= byte < 127 else f"\\{byte:03o}") for byte in os.fsencode(name)
-    )
-    name = name if quoted == name else f'"{quoted}"'
-    return f"{name}\t" if " " in name else name
+    escaped = "".join(map(_escape, os.fsencode(name)))
+    if escaped != name:
+        name = f'"{escaped}"'
+    if " " in name:
+        name += "\t"
+    return name
+
+
+def _escape(byte: int) -> str:
+    character = chr(byte)
+    if character in _ESCAPES:
+        return _ESCAPES[character]
+    if character.isascii() and character.isprintable():
+        return character
+    return f"\\{byte:03o}"

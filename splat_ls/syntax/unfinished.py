@@ -42,7 +42,9 @@ def _read(token: Token, after: str, missing: list[str]) -> None:
         missing.append(f"\n{token.text.strip('<-').strip()}\n")
     elif token.type == "QUESTION":
         missing.append(" : null")
-    elif (token.type == "COLON" and " : null" in top) or (token.type == "ARROW" and " => null" in top):
-        missing[-1:] = [" => null"] if token.type == "COLON" and " => " in top else []
-    elif token.type in _CLOSING and top:
+    elif token.type == "COLON" and " : null" in top:
+        missing.pop()
+        if " => null" in top:
+            missing.append(" => null")  # `{ for o in x : o.name` still needs a value.
+    elif (token.type == "ARROW" and " => null" in top) or (token.type in _CLOSING and top):
         missing.pop()

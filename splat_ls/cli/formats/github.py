@@ -22,8 +22,10 @@ def github(reports: Sequence[Report]) -> Iterator[str]:
     """Yields a command for each finding. The log only shows its message, so that has the place, too."""
     folder = repository()
     for report in reports:
-        finding, region = report.finding, report.region
-        start, end = region.start, region.end
+        finding = report.finding
+        region = report.region
+        start = region.start
+        end = region.end
         path = visible(_escaped(format_filename(relative_path(report.path, folder))))
         path = path.replace(":", "%3A").replace(",", "%2C")
         # Columns are only allowed within one line.

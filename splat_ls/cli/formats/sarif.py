@@ -113,7 +113,8 @@ def _location(region: Region, folder: str) -> dict[str, Any]:
 
 
 def _region(region: Region) -> dict[str, int]:
-    start, end = region.start, region.end
+    start = region.start
+    end = region.end
     return {"startLine": start.line, "startColumn": start.column, "endLine": end.line, "endColumn": end.column}
 
 

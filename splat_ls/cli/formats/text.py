@@ -20,15 +20,16 @@ _MAX_WIDTH: Final = 120
 def full(reports: Sequence[Report]) -> Iterator[str]:
     """Yields each finding with its source line, its fix, and the related declaration."""
     for report in reports:
-        finding, number = report.finding, report.region.start.line
+        finding = report.finding
+        number = report.region.start.line
         gutter = " " * len(str(number))
         yield f"{_head(report)}: {style(visible(finding.message), bold=True)}"
         yield f"{gutter} |"
         line, carets = _excerpt(report)
         yield f"{number} | {line}"
         yield f"{gutter} | {style(carets, fg=_COLOURS[finding.severity.value])}"
-        must_choose = finding.fixes and not finding.best_fix
-        for fix in finding.fixes[: 2 if must_choose else 1]:
+        shown_fixes = 1 if finding.best_fix else 2  # Without a best one, the author has to choose.
+        for fix in finding.fixes[:shown_fixes]:
             yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
         if report.origin:
             yield f"{gutter} = note: {finding.note} at {report.origin}"
@@ -43,21 +44,28 @@ def concise(reports: Sequence[Report]) -> Iterator[str]:
 def statistics(reports: Sequence[Report]) -> Iterator[str]:
     """Yields how many findings each rule has, most first."""
     counts = Counter(report.finding.code for report in reports).most_common()
+    width = max((len(str(count)) for _, count in counts), default=0)
     for code, count in counts:
-        yield f"{count:>{len(str(counts[0][1]))}}  {code}"
+        yield f"{count:>{width}}  {code}"
 
 
 def summary(reports: Sequence[Report], files: int, *, has_baseline: bool) -> str:
     """Returns how many findings there are, and how to fix them."""
     if not reports:
-        return f"No{' new' if has_baseline else ''} findings in {counted(files, 'file')}."
+        nothing = "No new findings" if has_baseline else "No findings"
+        return f"{nothing} in {counted(files, 'file')}."
+    total = len(reports)
+    paths = {report.path for report in reports}
+    found = f"{counted(total, 'finding')} in {counted(len(paths), 'file')}."
     safe = sum(report.finding.safe_fix is not None for report in reports)
     unsafe = sum(report.finding.best_fix is not None for report in reports) - safe
-    found = f"{counted(len(reports), 'finding')} in {counted(len({report.path for report in reports}), 'file')}."
+    if safe and unsafe:
+        return f"{found} {safe} can be fixed with `splat-ls fix`, {unsafe} more with `--unsafe`."
     if safe:
-        more = f", {unsafe} more with `--unsafe`" if unsafe else ""
-        return f"{found} {subject(safe, len(reports))} can be fixed with `splat-ls fix`{more}."
-    return f"{found} {subject(unsafe, len(reports))} can be fixed with `splat-ls fix --unsafe`." if unsafe else found
+        return f"{found} {subject(safe, total)} can be fixed with `splat-ls fix`."
+    if unsafe:
+        return f"{found} {subject(unsafe, total)} can be fixed with `splat-ls fix --unsafe`."
+    return found
 
 
 def subject(number: int, total: int) -> str:
@@ -79,10 +87,13 @@ def _head(report: Report) -> str:
 
 def _excerpt(report: Report) -> tuple[str, str]:
     """Returns the source line and the carets below the finding, cut around it if the line is long."""
-    line, region = report.lines[0].removeprefix(BYTE_ORDER_MARK), report.region
-    start, end = region.start.column - 1, region.end.column - 1
+    line = report.lines[0].removeprefix(BYTE_ORDER_MARK)
+    region = report.region
+    start = region.start.column - 1
+    end = region.end.column - 1
     if region.end.line != region.start.line:
         end = len(line)
+    # A long line is cut so that the finding starts in its first quarter.
     first = max(0, min(start - _MAX_WIDTH // 4, len(line) - _MAX_WIDTH))
     shown = line[first : first + _MAX_WIDTH]
     if not shown.isprintable():
@@ -91,13 +102,15 @@ def _excerpt(report: Report) -> tuple[str, str]:
         shown = f"…{shown[1:]}"
     if first + _MAX_WIDTH < len(line):
         shown = f"{shown[:-1]}…"
-    before, marked = shown[: start - first], shown[start - first : end - first]
+    before = shown[: start - first]
+    marked = shown[start - first : end - first]
     return shown, " " * _width(before) + "^" * max(_width(marked), 1)
 
 
 def _width(text: str) -> int:
     """Returns how many columns a text takes once it's printed."""
-    text = escape_log_commands(text)
-    if text.isascii():
-        return len(text)
-    return sum(0 if combining(character) else 1 + (east_asian_width(character) in "WF") for character in text)
+    width = 0
+    for character in escape_log_commands(text):
+        if not combining(character):
+            width += 2 if east_asian_width(character) in ("W", "F") else 1
+    return width
