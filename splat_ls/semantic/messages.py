@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import Final
 
 from splat_ls.evaluate.conditional import INCONSISTENT
 from splat_ls.functions.signatures import signature
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.type_errors import Cause, ErrorSite
+from splat_ls.semantic.type_errors import ErrorKind, ErrorSite
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps, one_line
 from splat_ls.syntax.nodes import (
@@ -26,9 +27,10 @@ from splat_ls.syntax.nodes import (
 from splat_ls.text.markup import code_span
 from splat_ls.value.convert import Fit, fit, missing_attribute
 from splat_ls.value.failure import FailureKind
+from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
-from splat_ls.value.value import Value
+from splat_ls.value.value import Tristate, Value
 
 _MAX_CODE: Final = 40
 _COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
@@ -91,6 +93,20 @@ def describe(site: ErrorSite) -> str:
     return f"{operand} has no result"
 
 
+def describe_catch(site: ErrorSite) -> str | None:
+    """Returns the effect of a failure on the `try` or `can` around it, None if nothing catches it."""
+    call = site.context.enclosing_try
+    if call is None:
+        return None
+    inner_guards = takewhile(lambda guard: guard.kind is not GuardKind.CATCH, site.failure.guard)
+    is_certain = site.failure.is_uniform and all(guard.holds is Tristate.YES for guard in inner_guards)
+    if call.name == "can":
+        return "`can` is always false" if is_certain else "`can` hides this"
+    if site.context.node.start >= call.arguments[-1].start:
+        return None  # The last argument has no fallback.
+    return "the fallback always wins" if is_certain else "the fallback hides this"
+
+
 def a_kind(type_: Type) -> str:
     """Returns the kind of a type with its article: `a list`, `an object`."""
     noun = _noun(type_)
@@ -112,9 +128,11 @@ def _describe_step(site: ErrorSite) -> str:
     path = _path_before_step(site)
     subject = as_code(path) if path else None
 
+    if site.iterator:
+        return f"{subject} only has `key` and `value`"
     if failure.kind is FailureKind.NULL:
         return f"{subject or 'An element'} is null"
-    if site.cause is Cause.SPLAT_INDEX:
+    if site.kind is ErrorKind.SPLAT_INDEX:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
@@ -157,6 +175,12 @@ def _describe_mismatch(site: ErrorSite) -> str:
         return f"One result is {actual}, the other {expected}"
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
+    if (
+        isinstance(context.consumer, Binary)
+        and context.consumer.operator == "+"
+        and failure.actual.type.kind is not Kind.BOOL
+    ):
+        return f"`+` can't join {_noun(failure.actual.type)}s"
 
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:

@@ -23,15 +23,15 @@ module "child" {
 variable "id" { type = string }
 output "name" { value = "id-${var.id}" }
 
-### Brackets in an output and in its reader go in one run
+### An output that works keeps its shape, since other callers may rely on it
 module "child" { source = "./child" }
 output "ids" {
-  value = join(",", [module.child.ids]) # becomes join(",", module.child.ids)
+  value = join(",", [module.child.ids]) # reported
 }
 #- child/main.tf
 resource "terraform_data" "web" { count = 2 }
 output "ids" {
-  value = [terraform_data.web.*.id] # becomes terraform_data.web[*].id
+  value = [terraform_data.web[*].id] # reported
 }
 
 ### Instances are paired with their sorted keys

@@ -139,7 +139,7 @@ resource "terraform_data" "machine" {
 }
 
 resource "terraform_data" "disk" {
-  input = terraform_data.machine[0].id # becomes try(terraform_data.machine[0].id, null)
+  input = terraform_data.machine[0].id # reported
 }
 
 ### Either the one or the other value is expected, but both are there
@@ -166,7 +166,7 @@ variable "statement" {
 }
 
 locals {
-  conditions = var.statement.conditions != null ? var.statement.conditions : [] # silent: `terraform validate` says so
+  conditions = var.statement.conditions != null ? var.statement.conditions : [] # becomes var.statement.conditions != null ? var.statement.conditions : {}
 }
 
 output "tests" {
@@ -236,7 +236,7 @@ resource "terraform_data" "subnet" {
 }
 
 output "subnet_ids" {
-  value = [terraform_data.subnet.*.id] # becomes terraform_data.subnet[*].id
+  value = [terraform_data.subnet[*].id] # reported
 }
 
 ### Two lists of subnets are to become one
@@ -420,7 +420,7 @@ resource "terraform_data" "gate" {
 }
 
 output "id" {
-  value = upper(terraform_data.gate.id) # becomes one([for o in terraform_data.gate : upper(o.id)])
+  value = upper(terraform_data.gate.id) # becomes upper(terraform_data.gate[0].id)
 }
 
 ### Index beyond count

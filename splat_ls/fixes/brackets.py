@@ -1,0 +1,38 @@
+"""Fixes for brackets around lists."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from splat_ls.fixes.fix import Fix, alternative
+from splat_ls.fixes.one_element import own_element
+from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
+from splat_ls.semantic.context import Context, plain_splat
+from splat_ls.semantic.instance_keys import has_at_most_one
+from splat_ls.syntax.nodes import Tuple
+
+
+def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
+    """Yields the fixes that make one flat list of the items in brackets."""
+    items = [context.inside(item).unwrapped for item in node.items]
+    if len(items) == 1 and (unbracketed := without_brackets(items[0], current_syntax(items[0]))):
+        yield unbracketed
+        if (splat := plain_splat(items[0])) and not has_at_most_one(splat):
+            # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
+            yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
+        return
+    if len(items) > 1 and all(item.value().type.kinds for item in items):
+        yield replace_node(context, f"concat({', '.join(_lists(items))})")
+    # This keeps comments, takes sets, and works whether or not an item of unknown type is a list.
+    yield replace_node(context, f"flatten({context.text})")
+
+
+def _lists(items: Sequence[Context]) -> Iterator[str]:
+    """Yields the code of the items that are lists, and of the other items between them in brackets."""
+    for is_list, group in groupby(items, lambda item: item.value().is_sequence):
+        codes = [current_syntax(item) for item in group]
+        if is_list:
+            yield from codes
+        else:
+            yield f"[{', '.join(codes)}]"

@@ -1,0 +1,117 @@
+"""Fixes for code that fails with the defaults, because an instance is missing or a collection is null."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.fixes.fix import Candidate, CauseFix, Fix
+from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
+from splat_ls.functions.signatures import signature
+from splat_ls.module.declaration import Repetition
+from splat_ls.semantic.context import Context, plain_splat, splats
+from splat_ls.semantic.instance_keys import has_at_most_one, is_switch
+from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
+from splat_ls.semantic.references import BlockReference, canonical, prefix
+from splat_ls.syntax.nodes import Binary, Call, ObjectItem, Template, Traversal, Tuple, Unary, walk
+
+
+def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
+    """Yields the candidates for `x[0].id` that also work if the block has no instance."""
+    context = reference.context
+    is_optional = is_switch(context.module, reference.block)
+    every = f"{reference.block_code}[*]{reference.steps_code(skip=_key_length(reference))}"
+    if context.is_in_string or refuses_null(context):
+        if is_optional:
+            yield _if_instance_exists(reference)
+    elif is_optional and context.is_alone_in_brackets:
+        yield without_brackets(context, every)
+    elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
+        return  # A null would go unnoticed there, or fail as well.
+    elif is_optional:
+        yield replace_node(context, f"one({every})")
+    else:
+        yield replace_node(context, f"try({context.text}, null)")
+
+
+def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
+    """Yields the fixes for the splat in `element(x[*].id, 0)`."""
+    match context.consumer:
+        case Call(name="element", arguments=(_, index)) as call:
+            splat = plain_splat(context)
+            if splat and has_at_most_one(splat) and context.value(index).data == 0:
+                yield replace_node(context, f"one({context.text})", call)
+            yield replace_node(context, f"try({context.placed.text_of(call)}, null)", call)
+
+
+def null_fixes(first: NullUse) -> Iterator[Candidate]:
+    """Yields the fix that takes an empty collection for null, in all uses that fail."""
+    later = [use for use in uses_of_same_null(first) if use.context.node is not first.context.node]
+    yield CauseFix([(use.context, _with_coalesce(use)) for use in (first, *later)])
+
+
+def refuses_null(context: Context) -> bool:
+    """Returns whether a node is an argument of a function that doesn't take null there."""
+    call = context.consumer
+    if not isinstance(call, Call):
+        return False
+    if call.name in ("format", "formatlist"):
+        return True  # Their signatures allow null, but `%s` doesn't.
+    known = signature(call.name)
+    if known is None:
+        return False
+    parameters = known.parameters_for(len(call.arguments))
+    return parameters is not None and not parameters[call.arguments.index(context.outer.node)].takes_null
+
+
+def _key_length(reference: BlockReference) -> int:
+    """Returns how many steps lead from a block to its instance. With `enabled`, the block is the instance."""
+    return 0 if reference.block.repetition is Repetition.ENABLED else 1
+
+
+def _if_instance_exists(reference: BlockReference) -> Fix | None:
+    """Returns the fix that only builds a string, or calls a function, for an instance: `[for o in x : upper(o.id)]`."""
+    whole = reference.context.outer.parent
+    if not isinstance(whole.node, Call | Template) or (isinstance(whole.node, Template) and whole.node.heredoc):
+        return None
+    name = element_name(whole)
+    length = reference.at + _key_length(reference)
+    instance = canonical(whole.module, prefix(reference.node, length))
+    prefixes = [
+        prefix(node, length) for node in walk(whole.node) if isinstance(node, Traversal) and len(node.steps) >= length
+    ]
+    body = with_replaced(
+        whole, {whole.span(node): name for node in prefixes if canonical(whole.module, node) == instance}
+    )
+
+    instances = reference.block_code
+    if reference.block.repetition is Repetition.ENABLED:
+        instances += "[*]"
+    loop = f"[for {name} in {instances} : {body}]"
+    if whole.is_alone_in_brackets:
+        return replace_node(whole.outer.parent, loop)
+    if whole.consumer is None or isinstance(whole.consumer, ObjectItem):
+        return replace_node(whole, f"one({loop})")
+    return None  # Other consumers may not take null.
+
+
+def _with_coalesce(use: NullUse) -> Fix | None:
+    context = use.context
+    if use.collection is context.node:
+        empty = "{}" if context.value().is_map else "[]"
+        return replace_node(context, f"coalesce({context.text}, {empty})")
+
+    splat = next(splat for splat in splats(context) if splat.site.source.end == use.collection.end)
+    outer = splat.site.outer
+    rest = splat.steps_code(splat.site.marker + 1)
+    if outer is None and splat.site.rest:
+        return replace_node(context, f"coalesce({splat.source_code}, [])", use.collection)  # `.*.size[0]` has to stay.
+    if outer is None:
+        return replace_node(context, f"coalesce({splat.source_code}, [])[*]{rest}")
+    if outer.outer is not None:
+        return None
+    # `coalesce` can't be inserted into `var.pools[*].taints[*].key`, so the outer splat becomes a loop.
+    name = element_name(context)
+    path = splat.steps_code(splat.site.start, splat.site.marker)
+    return replace_node(
+        context, f"[for {name} in {context.placed.text_of(outer.source)} : coalesce({name}{path}, [])[*]{rest}]"
+    )

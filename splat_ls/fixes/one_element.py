@@ -1,0 +1,57 @@
+"""Fixes for a list where one value belongs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.fixes.fix import Fix, guess, manual
+from splat_ls.fixes.replace import replace_node, without_brackets
+from splat_ls.semantic.context import Context, plain_splat
+from splat_ls.semantic.definitions import iterations
+from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block, likely_keys, own_keys
+from splat_ls.semantic.references import canonical, whole_block
+from splat_ls.syntax.nodes import Expression, For, Tuple
+
+
+def own_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
+    """Yields the fixes that pick the element that belongs to the instance, loop or condition around a node."""
+    module = context.module
+    for iteration in iterations(context):
+        is_looped_over = canonical(module, iteration.source.node) == canonical(module, collection)
+        if is_looped_over and not whole_block(context, collection):
+            yield replace_node(context, iteration.element_code + steps)
+    for key in own_keys(context, collection):
+        yield replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}")
+
+
+def likely_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
+    """Yields the fixes that pick an element on weaker evidence than `own_element`."""
+    code = context.placed.text_of(collection)
+    if is_nested_block(context, collection):
+        yield replace_node(context, f"{code}[0]{steps}")
+    for key in likely_keys(context, collection):
+        yield manual(replace_node(context, f"{code}[{key}]{steps}"))
+
+
+def first_element(context: Context, collection: Expression, steps: str) -> Fix | None:
+    return guess(replace_node(context, f"{context.placed.text_of(collection)}[0]{steps}"), "only the first")
+
+
+def one_value_fixes(context: Context) -> Iterator[Fix | None]:
+    """Yields the fixes that replace a list by the one element that's meant."""
+    match context.node:
+        case Tuple(items=(item,)):
+            yield without_brackets(context.inside(item), context.placed.text_of(item))
+        case For(braces=False, condition=condition) if condition:
+            yield manual(replace_node(context, f"one({context.text})"))  # The loop searches for one element.
+    splat = plain_splat(context)
+    if splat is None:
+        yield from own_element(context, context.expression, "")
+        return
+    yield from own_element(context, splat.site.source, splat.each_code)
+    if has_at_most_one(splat):
+        if context.enclosing_try or context.is_in_string:
+            # The null of `one` would skip the fallback, and can't be inserted into a string.
+            yield replace_node(context, f"{splat.source_code}[0]{splat.each_code}")
+        yield replace_node(context, f"one({context.text})")
+    yield from likely_element(context, splat.site.source, splat.each_code)

@@ -1,0 +1,89 @@
+"""Fixes for a step that fails: an attribute that isn't there, or an index of a set."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.fixes.fix import Fix, guess, manual
+from splat_ls.fixes.one_element import first_element, likely_element, own_element
+from splat_ls.fixes.replace import element_name, replace_node
+from splat_ls.semantic.definitions import binding_iteration, iterations
+from splat_ls.semantic.references import definition, number_of, prefix
+from splat_ls.semantic.type_errors import ErrorSite
+from splat_ls.semantic.typos import attribute_names, similar_attribute
+from splat_ls.splat.text import equivalent_steps
+from splat_ls.syntax.identifiers import is_name
+from splat_ls.syntax.nodes import AttributeStep, Call
+from splat_ls.value.type import Kind
+
+
+def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+    """Yields the fixes that correct a name, or read it from the element that has it."""
+    context = site.context
+    node, at = site.position
+    assert site.name is not None
+    steps = equivalent_steps(node, context.source_text, at)
+    own = binding_iteration(context)
+
+    # The name may belong to the element: `disk.name`, `each.key.name`, or `each.value.name` in a `dynamic` block.
+    if own and at <= int(own.is_block):
+        for iteration in (own, *iterations(context)):
+            if site.name in attribute_names(iteration.source.value().each):
+                yield replace_node(context, iteration.element_code + steps)
+
+    name = similar_attribute(site.failure.actual, site.name)
+    if name and is_name(name):
+        step = f".{name}" if isinstance(site.step, AttributeStep) else f'["{name}"]'
+        yield replace_node(context, step, site.step)
+    elif site.iterator:
+        yield replace_node(context, f"{site.iterator}.value{steps}")  # The element's type is unknown.
+
+
+def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+    """Yields the fixes for `list.name`."""
+    context = site.context
+    node, at = site.position
+    collection = prefix(node, at)
+    code = context.placed.text_of(collection)
+    if site.name == "*":
+        yield replace_node(context, "[*]", site.step)
+        return
+    steps = equivalent_steps(node, context.source_text, at)
+    every = f"{code}[*]{steps}"
+    if site.splat:
+        if site.failure.actual.each.has_schema:
+            yield replace_node(context, f"{code}[0]{steps}")  # `x[*].root_block_device.volume_id`
+        yield replace_node(context, every)
+        yield replace_node(context, f"flatten({every})")
+    else:
+        yield from own_element(context, collection, steps)
+        yield from likely_element(context, collection, steps)
+        yield replace_node(context, every)
+        if site.failure.actual.length == 1:
+            yield replace_node(context, f"{code}[0]{steps}")
+        if Kind.SET in site.failure.actual.type.kinds:
+            yield replace_node(context, f"one({every})")
+    yield first_element(context, collection, steps)
+
+
+def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+    """Yields the fixes for `set[0].id`."""
+    context = site.context
+    node, at = site.position
+    collection = prefix(node, at)
+    code = context.placed.text_of(collection)
+    steps = equivalent_steps(node, context.source_text, at + 1)
+    for_all = f"[*]{steps}" if steps else ""
+    is_first = number_of(node.steps[at]) == 0
+
+    if site.splat is None:
+        # The author of `toset(x[*].id)[0]` knows that there are several.
+        has_several = site.provenance and isinstance(definition(context.module, collection), Call)
+        if is_first and not has_several:
+            yield replace_node(context, f"one({code}{for_all})")
+        yield manual(replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}"))
+    elif is_first and not site.splat.site.outer:
+        name = element_name(context)
+        path = site.splat.steps_code(site.splat.site.marker + 1, at)
+        yield manual(replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]"))
+    yield guess(replace_node(context, code + for_all), "all elements")

@@ -1,0 +1,57 @@
+"""Fixes for a list in a string."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from splat_ls.fixes.fix import Fix, guess
+from splat_ls.fixes.replace import replace_node
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
+from splat_ls.text.span import Span
+
+
+def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
+    """Yields the fixes that use all elements of an interpolated list, whose code is `code`."""
+    parent = context.outer.parent
+    template = parent.node
+    if isinstance(template, Template) and not template.heredoc and parent.is_alone_in_brackets:
+        # `["${x[*].ip}/32"]` means several strings. Joining them would give one broken address.
+        if strings := _string_for_each_element(parent, template, {context.span(): code}):
+            yield replace_node(parent.outer.parent, strings)
+        return
+    joined = replace_node(context, f'join(", ", {code})')
+    if _is_part_of_word(context) or isinstance(parent.consumer, Tuple):
+        yield guess(joined, "one string for all")
+    else:
+        yield joined
+    yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
+
+
+def _string_for_each_element(context: Context, template: Template, codes: Mapping[Span, str]) -> str | None:
+    """Returns a template as a call of `formatlist` or `concat`. `codes` replace some of its interpolations."""
+    pattern = ""
+    arguments = []
+    has_only_lists = True
+    for part in template.parts:
+        match part:
+            case Literal(text=text) if "%" not in text:
+                pattern += text
+            case Interpolation(expression=expression, strip_before=False, strip_after=False):
+                span = context.span(unwrap(expression))
+                pattern += "%s"
+                arguments.append(codes.get(span, context.placed.text_of(expression)))
+                has_only_lists &= span in codes or context.value(expression).is_sequence
+            case _:
+                return None
+    if has_only_lists and all(item.strip() == "%s" for item in pattern.split(",")):
+        return f"concat({', '.join(arguments)})"  # `["${a[*].id}, ${b[*].id}"]`
+    return f'formatlist("{pattern}", {", ".join(arguments)})'
+
+
+def _is_part_of_word(context: Context) -> bool:
+    """Returns whether an interpolation is inside an address or a path: `"https://${…}"`, `"${…}:443"`."""
+    interpolation = context.outer.node
+    before = context.source_text[interpolation.start - 1]
+    after = context.source_text[interpolation.end]
+    return before in "/@." or after in "/@.:-_"

@@ -1,0 +1,39 @@
+"""The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
+
+When a change moves findings to another rule, add the case here. `scripts/compare.py` shows those that return.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from splat_ls.lint.rule import Violation
+from splat_ls.semantic.context import Splat
+from splat_ls.semantic.definitions import through_locals
+from splat_ls.semantic.type_errors import ErrorSite
+from splat_ls.splat.site import Role
+from splat_ls.syntax.nodes import has_splat
+
+_FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
+
+
+def former_codes(code: str, violation: Violation) -> Iterator[str]:
+    """Yields the other codes that a violation of a rule has had."""
+    subject = violation.subject
+    context = violation.context
+    match subject:
+        case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
+            # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
+            if context.is_in_string:
+                yield "splat-in-string"
+            if context.is_alone_in_brackets:
+                yield "bracketed-splat"
+            if context.is_for_each:
+                yield "for-each-list"
+        case ErrorSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
+            yield "type-mismatch"  # `"ids: ${sort(x[*].id)}"`
+        case Splat() if code == "invalid-splat" and subject.site.is_legacy:
+            yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
+        case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
+            yield "map-splat"  # `merge(module.site.*...)`

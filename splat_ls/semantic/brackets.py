@@ -1,0 +1,89 @@
+"""Tells brackets that nest a list by mistake from those that build a list of lists on purpose."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.functions.signatures import signature
+from splat_ls.module.expected_type import expectation
+from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.readers import direct_uses
+from splat_ls.semantic.references import exact_address
+from splat_ls.semantic.type_errors import type_errors
+from splat_ls.syntax.nodes import Call, Template, Traversal, Tuple, is_scalar
+from splat_ls.value.failure import FailureKind
+from splat_ls.value.type import SCALARS, SEQUENCES
+
+_TAKES_LISTS_OF_LISTS: Final = frozenset({"convert", "element", "flatten", "setproduct", "zipmap"})
+
+
+def nests_by_mistake(context: Context) -> bool:
+    """Returns whether a node is brackets around a list, where a flat list was meant."""
+    node = context.node
+    if not isinstance(node, Tuple):
+        return False
+    is_leftover = len(node.items) == 1 and _is_leftover(context.inside(node.items[0]))
+    if list_items(context):
+        return _causes_error(context) or (is_leftover and not _is_nesting_wanted(context))
+    # In `["${var.groups}"]`, only the default may tell that the variable is a list.
+    return is_leftover and bool(list_items(context.by_default)) and _causes_error(context.by_default)
+
+
+def list_items(brackets: Context) -> list[Context]:
+    """Returns the items in brackets that are lists or sets."""
+    assert isinstance(brackets.node, Tuple)
+    items = [brackets.inside(item) for item in brackets.node.items if not is_scalar(item)]
+    return [item for item in items if item.value().is_sequence]
+
+
+def _is_leftover(item: Context) -> bool:
+    """Returns whether an item needed brackets in Terraform 0.11: `x[*].id` or `"${var.ids}"`."""
+    if isinstance(item.node, Template):
+        return True
+    found = splats(item.unwrapped)
+    return bool(found) and not found[-1].site.rest
+
+
+def _causes_error(brackets: Context) -> bool:
+    """Returns whether the attribute has a type error that it wouldn't have with a flat list."""
+    items = [item.node for item in list_items(brackets)]
+    for site in type_errors(brackets.attribute):
+        failure = site.failure
+        if failure.kind is not FailureKind.TYPE:
+            continue
+        if failure.operand in items:
+            # `subnet_ids = [x[*].id]`. If the item is expected to be a list, its elements are at fault.
+            if failure.expected and not failure.expected.kinds & SEQUENCES:
+                return True
+        elif failure.operand is brackets.outer.node and failure.expected and failure.expected.member(0).kind in SCALARS:
+            return True  # `join(",", [x[*].id])`
+        elif brackets.node not in site.context.parents and site.is_repaired_by(brackets, f"flatten({brackets.text})"):
+            return True  # `[for id in [x[*].id] : upper(id)]`
+    return False
+
+
+def _is_nesting_wanted(brackets: Context) -> bool:
+    """Returns whether all uses of some brackets take a list of lists."""
+    if isinstance(brackets.consumer, Tuple):
+        return True  # `[[x[*].id]]`
+    uses = list(direct_uses(brackets))
+    return bool(uses) and all(_takes_lists(use) for use in uses)
+
+
+def _takes_lists(use: Context) -> bool:
+    node = use.unwrapped.node
+    if isinstance(node, Traversal) and not exact_address(node):
+        return True  # `local.nested[0]`
+    match use.consumer:
+        case Call(name="try"):
+            return False
+        case Call(name=name, expand=expand):
+            is_unknown_function = signature(name) is None
+            return name in _TAKES_LISTS_OF_LISTS or expand or is_unknown_function
+        case Traversal():
+            return True  # `[x[*].id][0]`
+        case None if use.placed.attribute.name in ("for_each", "triggers_replace"):
+            return True
+        case None:
+            return expectation(use.module, use.placed).type.member(0).kind in SEQUENCES
+    return use.consuming_loop is not None

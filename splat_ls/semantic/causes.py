@@ -1,0 +1,183 @@
+"""Traces a failure back to the expression that has the wrong shape.
+
+A suspect is only the cause if replacing it makes the failure go away.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from enum import Enum
+from itertools import chain, islice
+from typing import Final
+
+from splat_ls.module.locations import defining_attribute
+from splat_ls.module.module import Module
+from splat_ls.semantic.brackets import nests_by_mistake
+from splat_ls.semantic.context import AttributeContext, Context, splats
+from splat_ls.semantic.defaults import default_errors
+from splat_ls.semantic.definitions import binding_iteration, upstream
+from splat_ls.semantic.key_problems import key_problem
+from splat_ls.semantic.map_splats import MapUse, map_use
+from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.readers import affected_attributes
+from splat_ls.semantic.references import block_reference
+from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
+from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors
+from splat_ls.splat.from_for import mentions
+from splat_ls.splat.text import before_splat, tokens_with_trivia
+from splat_ls.syntax.nodes import For, Traversal, Variable
+from splat_ls.text.span import Span, TextEdit, apply_edits
+
+ANY_VALUE: Final = "(_)"
+"""Code for a value of which nothing is known, so no use of it fails."""
+
+
+class CauseKind(Enum):
+    REPORTED = "a mistake that has a finding of its own, such as `map[*]`"
+    NESTED_LISTS = "a forgotten `flatten`"
+    SWAPPED_VARIABLES = "`for value, key in …`"
+    ONE_OBJECT = "a `dynamic` block over the attributes of one object"
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """An expression that makes its uses fail, and the code with which they work."""
+
+    kind: CauseKind
+    context: Context
+    repair: str
+    message: str | None = None
+    """Replaces the message about the failing use, if that would hide the point."""
+
+
+def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
+    """Returns the cause of a failure, None if the failing operation itself is the mistake.
+
+    `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
+    """
+    for part in upstream(attribute.context_of(site.context.node)):
+        if (mistake := _reported_mistake(part)) and site.is_repaired_by(part, mistake.repair):
+            return mistake
+    return _in_called_module(site) or next(possible_causes(site), None)
+
+
+def possible_causes(site: ErrorSite) -> Iterator[Cause]:
+    """Yields the possible causes of a failure that have no finding of their own, the most likely first."""
+    parts = list(upstream(site.context))
+    detectors = [_swapped_variables, _one_object, _nested_lists]
+    if site.kind is ErrorKind.MISSING_SPLAT:
+        detectors.append(_loop_over_lists)
+    for detect in detectors:
+        for suspect in filter(None, map(detect, parts)):
+            if site.is_repaired_by(suspect.context, suspect.repair):
+                yield suspect
+
+
+def is_first_failure(site: ErrorSite, cause: Cause, module: Module) -> bool:
+    """Returns whether no use that's nearer to a cause fails because of it."""
+    origin = cause.context.attribute
+    for placed in chain([origin.placed], affected_attributes(origin)):
+        attribute = AttributeContext(module, placed)
+        for other in (*type_errors(attribute), *default_errors(attribute)):
+            if other.failure.operand is site.failure.operand:
+                return True
+            other_cause = cause_of(other, attribute)
+            if other_cause and other_cause.context.node is cause.context.node:
+                return False
+    return True  # The failure is in a test file.
+
+
+def derives_from_mistake(context: Context) -> bool:
+    """Returns whether a value is built from one whose wrong shape has a finding of its own."""
+    return any(_reported_mistake(part) for part in upstream(context))
+
+
+def _reported_mistake(context: Context) -> Cause | None:
+    if context.consuming_loop and is_loop_over_object(context.outer.parent):
+        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
+    if _has_wrong_shape(context):
+        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
+    return None
+
+
+def _has_wrong_shape(context: Context) -> bool:
+    if any(map_use(splat) is MapUse.MISTAKE for splat in splats(context)):
+        return True
+    if (reference := block_reference(context)) and key_problem(reference):
+        return True
+    return nests_by_mistake(context) or enabled_block_as_list(context) is not None
+
+
+def _in_called_module(site: ErrorSite) -> Cause | None:
+    """Returns the `x[*]` of a map in a local module, if the failing value comes from there."""
+    provenance = site.provenance
+    if provenance is None or not provenance.calls:
+        return None
+    found = defining_attribute(site.attribute.module, provenance)
+    if found is None:
+        return None
+    module, _, placed = found
+    splat = AttributeContext(module, placed).context_of(provenance.node)
+    if splat.is_alone_in_brackets:
+        return _reported_mistake(splat.outer.parent)
+    return _reported_mistake(splat)
+
+
+def _swapped_variables(source: Context) -> Cause | None:
+    """Suspects `for host, name in var.hosts : host.ip`, where the key is used as an object and the value isn't."""
+    loop = source.consuming_loop
+    if loop is None or loop.key_name is None:
+        return None
+    whole = source.outer.parent
+    key_fails = False
+    for site in error_sites(source.attribute):
+        iteration = binding_iteration(site.context)
+        if iteration is None or iteration.source.node is not loop.source:
+            continue
+        if site.step and site.position[1] == 0 and mentions(site.position[0].source, loop.key_name):
+            key_fails = True  # `host.ip`
+        if isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, loop.key_name):
+            key_fails = True  # `name => host`
+    uses = [
+        use for node, use in source.attribute.nodes(Variable) if node.name == loop.value_name and whole.contains(use)
+    ]
+    if not key_fails or any(isinstance(use.consumer, Traversal) for use in uses):
+        return None
+
+    names = (
+        token
+        for token in tokens_with_trivia(source.source_text)
+        if token.start > loop.start and token.text in loop.names
+    )
+    key, value = islice(names, 2)
+    edits = [TextEdit(Span(key.start, key.end), value.text), TextEdit(Span(value.start, value.end), key.text)]
+    swapped = apply_edits(source.source_text, edits)
+    message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
+    return Cause(CauseKind.SWAPPED_VARIABLES, whole, swapped[loop.start : loop.end], message=message)
+
+
+def _one_object(context: Context) -> Cause | None:
+    """Suspects the `for_each = var.disk` of a `dynamic` block."""
+    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic" or not is_one_object(context.value()):
+        return None
+    repair = f"{before_splat(context.expression, context.source_text)}[*]"
+    message = f"{as_code(context.text)} is one object, so `for_each` iterates over its attributes"
+    return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
+
+
+def _nested_lists(context: Context) -> Cause | None:
+    """Suspects `[for team in var.teams : [for user in team.users : …]]`."""
+    if not isinstance(context.node, For) or context.node.braces or not context.value().each.is_sequence:
+        return None
+    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")
+
+
+def _loop_over_lists(context: Context) -> Cause | None:
+    """Suspects the source of `[for nic in var.hosts[*].nics : nic.ip]`."""
+    if not context.consuming_loop and not context.is_for_each:
+        return None
+    value = context.value()
+    if not value.is_sequence or not value.each.is_sequence:
+        return None
+    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")

@@ -1,0 +1,99 @@
+"""Follows a value backward: to the locals, loops and `for_each` arguments that it comes from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from splat_ls.module.declaration import Declaration
+from splat_ls.module.file_names import is_linted
+from splat_ls.module.module import Module
+from splat_ls.module.resolve import iterator_name, repeating_blocks
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.references import exact_address, leading_address
+from splat_ls.syntax.items import PlacedAttribute
+from splat_ls.syntax.nodes import Expression, Traversal, Variable, children
+
+
+@dataclass(frozen=True, slots=True)
+class Iteration:
+    """A `for`, a `dynamic` block or a block with `for_each`, as the code inside it sees it."""
+
+    source: Context
+    names: tuple[str, ...]
+    """The names that it binds: loop variables, an iterator, or `each`."""
+    key_code: str | None
+    element_code: str
+
+    @property
+    def is_block(self) -> bool:
+        return not self.source.parents
+
+
+def iterations(context: Context) -> Iterator[Iteration]:
+    """Yields the iterations around a node, innermost first."""
+    for loop in reversed(context.enclosing_loops):
+        source = context.attribute.context_of(loop.source)
+        yield Iteration(source, loop.names, key_code=loop.key_name, element_code=loop.value_name)
+
+    blocks = repeating_blocks(context.placed)
+    for depth in range(len(blocks), 0, -1):
+        block = blocks[depth - 1]
+        if depth > 1 and block.type != "dynamic":
+            continue
+        name = "each" if depth == 1 else iterator_name(block)
+        for start, attribute in block.attributes:
+            if attribute.name == "for_each" and attribute.value:
+                for_each = AttributeContext(context.module, PlacedAttribute(attribute, start, blocks[:depth]))
+                yield Iteration(for_each.root, (name,), key_code=f"{name}.key", element_code=f"{name}.value")
+
+
+def binding_iteration(context: Context) -> Iteration | None:
+    """Returns the iteration that binds the name that a node starts with, such as the `each` of `each.value.id`."""
+    match context.node:
+        case Variable(name=name) | Traversal(source=Variable(name=name)) if name == "each" or context.binds(name):
+            return next((iteration for iteration in iterations(context) if name in iteration.names), None)
+    return None
+
+
+def argument_context(module: Module, declaration: Declaration, name: str) -> Context | None:
+    """Returns the value of a declaration's argument. None if it's missing, doesn't parse, or is in JSON."""
+    placed = declaration.placed(name)
+    if placed is None or placed.attribute.value is None or not is_linted(declaration.path):
+        return None
+    if declaration.block.type == "locals":
+        placed = replace(placed, start=declaration.start)
+    return AttributeContext(module, placed).root.unwrapped
+
+
+def through_locals(context: Context) -> Context:
+    """Returns the expression that `local.x` stands for, like `definition`, but in its context."""
+    context = context.unwrapped
+    seen = set()
+    while (address := exact_address(context.node)) and address not in seen:
+        seen.add(address)
+        context = _local_value(context.module, address) or context
+    return context
+
+
+def upstream(context: Context) -> Iterator[Context]:
+    """Yields the expressions that a node's value may be built from, nearest first, starting with the node itself."""
+    waiting = [context]
+    seen = set()
+    for current in waiting:
+        if id(current.node) in seen:
+            continue
+        seen.add(id(current.node))
+        if isinstance(current.node, Expression):
+            yield current
+        waiting += [current.inside(child) for child in children(current.node)]
+        if iteration := binding_iteration(current):
+            waiting.append(iteration.source)
+        elif (leading := leading_address(current.node)) and (local := _local_value(current.module, leading[0])):
+            waiting.append(local)
+
+
+def _local_value(module: Module, address: str) -> Context | None:
+    if address.startswith("local.") and (local := module.declaration(address)):
+        return argument_context(module, local, "value")
+    return None

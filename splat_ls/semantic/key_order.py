@@ -1,0 +1,172 @@
+"""Finds the order that instances had before `for_each` replaced `count`, and the code that relies on it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+from splat_ls.functions.sequences import ARRAYS
+from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.expected_type import expectation
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.definitions import argument_context, through_locals
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer
+from splat_ls.semantic.references import exact_address
+from splat_ls.splat.from_for import mentions, steps_from
+from splat_ls.splat.text import before_splat, one_line
+from splat_ls.syntax.nodes import (
+    Call,
+    Conditional,
+    For,
+    FullSplatStep,
+    IndexStep,
+    LegacyIndexStep,
+    Object,
+    Traversal,
+    Variable,
+    key_name,
+    unwrap,
+)
+from splat_ls.value.type import Kind
+
+_UNORDERED: Final = frozenset({"alltrue", "anytrue", "contains", "length", "max", "min", "one", "sort", "sum", "toset"})
+_BY_POSITION: Final = frozenset({"chunklist", "element", "index", "matchkeys", "slice"})
+
+
+@dataclass(frozen=True, slots=True)
+class KeyList:
+    """The list that a block's keys come from."""
+
+    source: Context
+    loop: For | None = None
+    """The `{ for … }` that makes the keys, None for `toset(list)`."""
+    switch: str | None = None
+    """The code of a condition without which there are no keys."""
+
+    @property
+    def code(self) -> str:
+        """The code of the list, in a form that an index can follow."""
+        code = one_line(before_splat(self.source.expression, self.source.source_text))
+        return f"({self.switch} ? {code} : [])" if self.switch else code
+
+    @property
+    def key_steps(self) -> str | None:
+        """The steps from an element to its key. None if the key is computed, or a filter skips elements."""
+        if self.loop is None:
+            return ""
+        assert self.loop.key
+        condition = self.loop.condition
+        if condition and any(mentions(condition, name) for name in self.loop.names):
+            return None
+        return steps_from(unwrap(self.loop.key), self.loop, self.source.source_text)
+
+
+def key_source(module: Module, block: Declaration) -> Context | None:
+    """Returns the expression that gives a block its keys, through locals and `for_each = another.block`."""
+    seen = {block}
+    while for_each := argument_context(module, block, "for_each"):
+        source = through_locals(for_each)
+        other = module.declaration(exact_address(source.node) or "")
+        if other is None or other in seen or other.repetition is not Repetition.FOR_EACH:
+            return source
+        block = other
+        seen.add(block)
+    return None
+
+
+def key_list(module: Module, block: Declaration) -> KeyList | None:
+    """Returns the list in `toset(list)` or `{ for o in list : o.name => … }`, also in `on ? … : {}`."""
+    context = key_source(module, block)
+    if context is None:
+        return None
+    switch = None
+    if isinstance(context.node, Conditional) and context.value(context.node.no).length == 0:
+        switch = context.one_line_of(context.node.condition)
+        context = through_locals(context.inside(context.node.yes))
+
+    match context.node:
+        case Call(name="toset", arguments=(source,)):
+            keys = KeyList(context.inside(source), switch=switch)
+        case For(braces=True, source=source, grouping=False) as loop:
+            keys = KeyList(context.inside(source), loop=loop, switch=switch)
+        case _:
+            return None
+    kinds = keys.source.value().type.kinds or keys.source.by_default.value().type.kinds
+    if kinds and kinds <= ARRAYS:
+        return keys
+    return None
+
+
+def has_sorted_keys(module: Module, block: Declaration) -> bool:
+    """Returns whether a block's keys are written in the order in which `values` returns them."""
+    source = key_source(module, block)
+    if source is None:
+        return False
+    match source.node:
+        case Call(name="toset", arguments=(items,)) if source.value(items).is_wholly_known:
+            written = [member.data for member in source.value(items).members]
+        case Object(items=pairs):
+            written = [key_name(pair) for pair in pairs]
+        case _:
+            return False
+    return tuple(written) == module.instances(block).names
+
+
+def is_used_by_position(context: Context) -> bool:
+    """Returns whether code picks or pairs the elements of a list by their position."""
+    if any(splat.site.rest for splat in splats(context)):
+        return True  # `x.*.id[0]`
+    return any(_takes_position(use, context) for use in final_uses(context, passes_on=_keeps_order))
+
+
+def shows_order(context: Context) -> bool:
+    """Returns whether the order of a list can affect any result, if only that of an output."""
+    for use in final_uses(context):
+        if isinstance(use.consumer, Call) and use.consumer.name in _UNORDERED:
+            continue
+        if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
+            continue
+        return True
+    return False
+
+
+def _keeps_order(use: Context) -> bool:
+    if _is_indexed_local(use):
+        return False
+    match use.consumer:
+        case For(braces=False, key_name=None):
+            return True  # `[for id in ids : upper(id)]`
+        case Traversal(steps=(FullSplatStep(), *_)):
+            return True  # `values(x)[*].id`
+    return is_kept_by_consumer(use)
+
+
+def _is_indexed_local(use: Context) -> bool:
+    """Returns whether a node is like `local.ids[0]`."""
+    match use.unwrapped.node:
+        case Traversal(source=Variable(name="local"), steps=steps):
+            return any(isinstance(step, IndexStep | LegacyIndexStep) for step in steps)
+    return False
+
+
+def _takes_position(use: Context, start: Context) -> bool:
+    if use.attribute is not start.attribute and _is_indexed_local(use):
+        return True
+    if loop := use.consuming_loop:
+        return loop.key_name is not None  # `{ for i, id in ids : var.zones[i] => id }`
+    match use.consumer:
+        case Call(name="zipmap" | "formatlist", arguments=arguments):
+            others = [use.parent.inside(argument) for argument in arguments if argument is not use.node]
+            return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
+        case Call(name=name):
+            return name in _BY_POSITION
+    return isinstance(use.consumer, Traversal)
+
+
+def _is_sorted_by_key(context: Context) -> bool:
+    """Returns whether a list has the order of `values`, as the `keys(x)` of `zipmap(keys(x), …)` does."""
+    node = through_locals(context).node
+    if isinstance(node, Traversal):
+        node = node.source
+    return isinstance(node, Call) and node.name in ("keys", "sort", "values")

@@ -1,0 +1,183 @@
+"""Checks the instance key of a reference against the block's `count`, `for_each` or `enabled`."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from splat_ls.module.declaration import Repetition
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import upstream
+from splat_ls.semantic.key_order import key_list, key_source
+from splat_ls.semantic.references import BlockReference, exact_address, number_of
+from splat_ls.semantic.typos import attribute_names
+from splat_ls.splat.site import step_name
+from splat_ls.syntax.items import attributes_in
+from splat_ls.syntax.nodes import (
+    AttributeStep,
+    Binary,
+    Call,
+    For,
+    FullSplatStep,
+    IndexStep,
+    LegacySplatStep,
+    Object,
+    Traversal,
+    Variable,
+    key_name,
+    walk,
+)
+from splat_ls.text.markup import code_span
+from splat_ls.value.equality import quoted
+from splat_ls.value.type import Kind
+
+
+@dataclass(frozen=True, slots=True)
+class KeyProblem:
+    text: str
+    """The rest of a sentence that starts with the block's address."""
+    is_certain: bool = True
+    is_static: bool = False
+    """Whether the engine refuses the reference even where it's never evaluated."""
+
+
+def key_problem(reference: BlockReference) -> KeyProblem | None:
+    """Returns what's wrong with the step after a block's name, None if it's right or nobody can tell."""
+    block = reference.block
+    if isinstance(reference.key, FullSplatStep | LegacySplatStep):
+        return None
+    match block.repetition:
+        case Repetition.COUNT:
+            return _count_problem(reference)
+        case Repetition.FOR_EACH:
+            return _for_each_problem(reference)
+        case Repetition.SINGLE | Repetition.ENABLED if not isinstance(reference.key, AttributeStep):
+            # `module.net["id"]` reads an output.
+            if _is_validated(reference) or reference.is_numeric:
+                return KeyProblem(f"is a single {block.noun}, so it takes no index", is_static=_is_validated(reference))
+    return None
+
+
+def _is_validated(reference: BlockReference) -> bool:
+    """Returns whether the engine checks the kind of key before it evaluates anything."""
+    return reference.is_direct and reference.block.block.type != "module"
+
+
+def _count_problem(reference: BlockReference) -> KeyProblem | None:
+    if isinstance(reference.key, AttributeStep):
+        return KeyProblem("uses `count`, so it needs an index", is_static=_is_validated(reference))
+    name = step_name(reference.key)
+    if name and not name.isdecimal():
+        return KeyProblem(f"uses `count`, so it has no {_as_key(name)}")
+
+    number = number_of(reference.key)
+    if number is None:
+        return None
+    count = reference.context.module.instances(reference.block).length
+    # `try(x[2].id, null)` allows for another `count`. No `count` makes `x[-1]` work.
+    is_beyond = count is not None and number >= count and not reference.context.enclosing_try
+    if number < 0 or is_beyond:
+        return KeyProblem(f"has no instance `[{number}]`")
+    return None
+
+
+def _for_each_problem(reference: BlockReference) -> KeyProblem | None:
+    module = reference.context.module
+    keys = module.instances(reference.block).names
+    name = step_name(reference.key)
+    needs_key = "uses `for_each`, so it needs a key"
+
+    if isinstance(reference.key, AttributeStep):
+        if _is_validated(reference):
+            return KeyProblem(needs_key, is_static=True)
+        # `module.site.eu` is the instance "eu", but `module.site.id` means an output.
+        instance = module.value(reference.block.address).each
+        if name in attribute_names(instance) and name not in (keys or ()):
+            return KeyProblem(needs_key)
+        return None
+
+    if name and keys is not None and name not in keys and not reference.context.enclosing_try:
+        return KeyProblem(f"has no instance {_as_key(name)}")
+    if name == "*" and not _may_have_key(reference, "*"):
+        return KeyProblem('takes `"*"` as a key, not as a wildcard', is_certain=False)
+
+    if not reference.is_numeric or (keys is None and _has_numeric_keys(reference)):
+        return None
+    number = number_of(reference.key)
+    if number is not None:
+        if _may_have_key(reference, str(number)):
+            return None
+        return KeyProblem(f"uses `for_each`, so it has no `[{number}]`", is_certain=keys is not None)
+    default_keys = module.by_default.instances(reference.block).names or ()
+    if _is_position(reference) and not any(key.isdecimal() for key in default_keys):
+        return KeyProblem(needs_key, is_certain=keys is not None)
+    return None
+
+
+def _as_key(name: str) -> str:
+    return code_span(f"[{quoted(name)}]")
+
+
+def _may_have_key(reference: BlockReference, key: str) -> bool:
+    """Returns whether a key may exist without a caller passing it."""
+    module = reference.context.module
+    default_keys = module.by_default.instances(reference.block).names
+    if default_keys is not None:
+        return key in default_keys
+    source = key_source(module, reference.block)
+    if source is None:
+        return True
+    # The keys of `jsondecode(file("ports.json"))` are fixed, and only we don't know them.
+    return not any(isinstance(part.node, Variable) and part.node.name == "var" for part in upstream(source))
+
+
+def _is_position(reference: BlockReference) -> bool:
+    """Returns whether an index counts instances. `x[each.value.port]` doesn't: any number can be a key."""
+    assert isinstance(reference.key, IndexStep)
+    index = reference.context.attribute.context_of(reference.key.key).unwrapped
+    if exact_address(index.node) == "count.index":
+        return True
+    if key_list(index.module, reference.block) is None:
+        return False
+    positions = {loop.key_name for loop in index.enclosing_loops} | {"count"}
+    for node in walk(index.node):
+        if isinstance(node, Variable) and node.name in positions:
+            return True  # `[for i, zone in var.zones : x[i].id]`
+        if isinstance(node, Call) and node.name == "length":
+            return True  # `x[length(x) - 1]`
+    return False
+
+
+def _has_numeric_keys(reference: BlockReference) -> bool:
+    """Returns whether the keys of a block may be made of numbers, or are used as numbers."""
+    module = reference.context.module
+    source = key_source(module, reference.block)
+    if source and _builds_numeric_keys(source):
+        return True
+    for placed in attributes_in(reference.block.block):
+        for node, use in AttributeContext(module, placed).nodes(Traversal):
+            match use.consumer:
+                case Call(name="tonumber" | "parseint") | Binary(operator="+" | "-" | "*" | "/" | "%"):
+                    if exact_address(node) == "each.key":
+                        return True
+    return False
+
+
+def _builds_numeric_keys(for_each: Context) -> bool:
+    for part in upstream(for_each):
+        match part.node:
+            case Call(name="range" | "tostring"):
+                return True  # `toset([for port in var.ports : tostring(port)])`
+            case For(key=key) if key and _may_be_number(part.inside(key).unwrapped):
+                return True  # `{ for floor in var.floors : floor.number => floor }`
+            case Object(items=items) if any(
+                (key_name(item) or part.one_line_of(item.key)).isdecimal() for item in items
+            ):
+                return True  # `var.on ? { 0 = "a" } : {}`
+    return False
+
+
+def _may_be_number(key: Context) -> bool:
+    if isinstance(key.node, Call) and key.node.name == "format":
+        return any(_may_be_number(key.inside(argument)) for argument in key.node.arguments)  # `format("%d", i)`
+    kinds = key.value().type.kinds
+    return not kinds or Kind.NUMBER in kinds

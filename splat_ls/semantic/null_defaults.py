@@ -1,0 +1,105 @@
+"""Finds the uses of a collection that's null unless the caller sets it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from splat_ls.module.declaration import tfvars_address
+from splat_ls.semantic.context import AttributeContext, Context, Splat
+from splat_ls.semantic.defaults import default_errors
+from splat_ls.semantic.readers import dependents
+from splat_ls.semantic.references import canonical, leading_address, local_expression, resolved_path
+from splat_ls.semantic.type_errors import ErrorSite, failures_at
+from splat_ls.syntax.nodes import Expression, Traversal, Variable, walk
+from splat_ls.value.failure import FailureKind
+from splat_ls.value.value import Nullness, Tristate
+
+
+def may_splat_null(splat: Splat) -> bool:
+    """Returns whether the source is a list that's null unless a caller sets it, and nothing allows for that."""
+    source = splat.source_value
+    context = splat.context
+    if not source.is_sequence or source.null is Nullness.NEVER or context.enclosing_try:
+        return False
+    failures = [failure for failure in failures_at(context) if failure.operand is splat.star]
+    if any(failure.is_certain for failure in failures):
+        return True
+    if not failures and context.module.declaration(tfvars_address(source.origin or "")):
+        return False  # A tfvars file sets it.
+    return source.null is Nullness.DEFAULT and not _is_tested(splat)
+
+
+def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | None:
+    """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
+    if site.step or site.failure.kind is not FailureKind.NULL:
+        return None
+    if not (site.failure.actual.origin or "").startswith("var."):
+        return None
+    if site.context.value().data is not None:
+        return None  # Only an element is null.
+    for _, reference in attribute.nodes(Traversal):
+        if not site.context.contains(reference):
+            continue
+        declared = reference.value()
+        if (declared.is_sequence or declared.is_map) and reference.by_default.value().data is None:
+            return reference
+    return None
+
+
+@dataclass(frozen=True, slots=True)
+class NullUse:
+    """A use that fails for null. `collection` is the context's node, or the source of its splat."""
+
+    context: Context
+    collection: Expression
+
+
+def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
+    """Yields the uses in a module that fail because of the same default as this one, in a fixed order."""
+    module = use.context.module
+    path = resolved_path(module, use.collection)
+    # Only `var.a.b` means the same everywhere, unlike `each.value.b`.
+    is_variable = path[0] == canonical(module, Variable(0, 0, "var")) and all(
+        isinstance(name, str) for name in path[1:]
+    )
+    if not is_variable or use.context.placed.blocks[0].type == "run":
+        yield use
+        return
+    for _, _, placed in dependents(module, f"var.{path[1]}"):
+        for other in _null_uses(AttributeContext(module, placed)):
+            if resolved_path(module, other.collection) == path:
+                yield other
+
+
+def is_later_use(use: NullUse) -> bool:
+    """Returns whether the same null makes an earlier use fail."""
+    return next(uses_of_same_null(use), use).context.node is not use.context.node
+
+
+def _null_uses(attribute: AttributeContext) -> Iterator[NullUse]:
+    for splat in attribute.splats:
+        if may_splat_null(splat) and splat.context.guard.reach is not Tristate.NO:
+            yield NullUse(splat.context, splat.site.source)
+    for site in default_errors(attribute):
+        if reference := null_collection(site, attribute):
+            yield NullUse(reference, reference.expression)
+
+
+def _is_tested(splat: Splat) -> bool:
+    """Returns whether a condition around a splat mentions its source, also through locals.
+
+    The evaluator only narrows for `x != null`. But a warning is just as useless after `can(x[0])` or `local.has_x`.
+    """
+    module = splat.context.module
+    source = resolved_path(module, splat.site.source)
+    waiting = [guard.condition for guard in splat.context.guard]
+    seen = set()
+    for condition in filter(None, waiting):
+        for node in walk(condition):
+            if isinstance(node, Traversal) and resolved_path(module, node)[: len(source)] == source:
+                return True
+            if (leading := leading_address(node)) and leading[0] not in seen:
+                seen.add(leading[0])
+                waiting.append(local_expression(module, leading[0]))
+    return False

@@ -1,0 +1,48 @@
+"""Recognizes code that takes a single object for a list."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import whole_block
+from splat_ls.splat.from_for import from_for, is_over_one_value
+from splat_ls.syntax.nodes import Call, For, Traversal
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Value
+
+_LIST_FUNCTIONS: Final = frozenset(
+    {"coalescelist", "concat", "element", "flatten", "length", "one", "slice", "tolist", "toset"}
+)
+
+
+def is_one_object(value: Value) -> bool:
+    """Returns whether a value is an object with fixed attributes, not one that serves as a map."""
+    return value.type.kind is Kind.OBJECT and not value.element and not value.instances
+
+
+def is_loop_over_object(context: Context) -> bool:
+    """Returns whether a node is like `[for vpc in aws_vpc.main : vpc.id]`, which visits the object's attributes."""
+    node = context.node
+    if not isinstance(node, For) or not is_one_object(context.value(node.source)):
+        return False
+    return is_over_one_value(node, context.scope) and from_for(node, context.source_text, context.scope) is not None
+
+
+def enabled_block_as_list(context: Context) -> Declaration | None:
+    """Returns the block with `enabled` that a node uses as if it still had `count`: `length(aws_instance.app)`."""
+    if not isinstance(context.node, Traversal) or not _is_used_as_list(context):
+        return None
+    block = whole_block(context, context.node)
+    if block is None or block.repetition is not Repetition.ENABLED:
+        return None
+    if context.consuming_loop and is_loop_over_object(context.outer.parent):
+        return None  # The whole loop is reported, since a splat can replace it.
+    return block
+
+
+def _is_used_as_list(context: Context) -> bool:
+    if isinstance(context.consumer, Call):
+        return context.consumer.name in _LIST_FUNCTIONS
+    return context.is_for_each or context.consuming_loop is not None
