@@ -10,15 +10,16 @@ from splat_ls.fixes.one_element import own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
 from splat_ls.semantic.context import Context, plain_splat
 from splat_ls.semantic.instance_keys import has_at_most_one
-from splat_ls.syntax.nodes import Tuple
+from splat_ls.syntax.nodes import Template, Tuple
 
 
 def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
     """Yields the fixes that make one flat list of the items in brackets."""
-    items = [context.inside(item).unwrapped for item in node.items]
+    items = [context.inside(item) for item in node.items]
+    items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
     if len(items) == 1 and (unbracketed := without_brackets(items[0], current_syntax(items[0]))):
         yield unbracketed
-        if (splat := plain_splat(items[0])) and not has_at_most_one(splat):
+        if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
         return

@@ -6,10 +6,11 @@ from typing import Final
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.context import Context, plain_splat, splats
 from splat_ls.semantic.readers import direct_uses
 from splat_ls.semantic.references import exact_address
 from splat_ls.semantic.type_errors import type_errors
+from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, Template, Traversal, Tuple, is_scalar
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.type import SCALARS, SEQUENCES
@@ -23,6 +24,9 @@ def nests_by_mistake(context: Context) -> bool:
     if not isinstance(node, Tuple):
         return False
     is_leftover = len(node.items) == 1 and _is_leftover(context.inside(node.items[0]))
+    splat = plain_splat(context.inside(node.items[0]).unwrapped) if is_leftover else None
+    if splat and splat.role is Role.MAP and splat.each_code:
+        return False  # The fix for `[map[*].id]` also removes the brackets.
     if list_items(context):
         return _causes_error(context) or (is_leftover and not _is_nesting_wanted(context))
     # In `["${var.groups}"]`, only the default may tell that the variable is a list.

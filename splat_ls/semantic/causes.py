@@ -13,7 +13,7 @@ from typing import Final
 
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
-from splat_ls.semantic.brackets import nests_by_mistake
+from splat_ls.semantic.brackets import list_items, nests_by_mistake
 from splat_ls.semantic.context import AttributeContext, Context, splats
 from splat_ls.semantic.defaults import default_errors
 from splat_ls.semantic.definitions import binding_iteration, upstream
@@ -26,7 +26,7 @@ from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors
 from splat_ls.splat.from_for import mentions
 from splat_ls.splat.text import before_splat, tokens_with_trivia
-from splat_ls.syntax.nodes import For, Traversal, Variable
+from splat_ls.syntax.nodes import For, Traversal, Tuple, Variable
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -167,10 +167,16 @@ def _one_object(context: Context) -> Cause | None:
 
 
 def _nested_lists(context: Context) -> Cause | None:
-    """Suspects `[for team in var.teams : [for user in team.users : …]]`."""
-    if not isinstance(context.node, For) or context.node.braces or not context.value().each.is_sequence:
-        return None
-    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")
+    """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
+    match context.node:
+        case For(braces=False):
+            is_nested = context.value().each.is_sequence
+        case Tuple():
+            # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
+            is_nested = any(not isinstance(item.node, Tuple) for item in list_items(context))
+        case _:
+            return None
+    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})") if is_nested else None
 
 
 def _loop_over_lists(context: Context) -> Cause | None:

@@ -8,7 +8,7 @@ from splat_ls.semantic.context import AttributeContext, Context, Splat
 from splat_ls.semantic.idioms import is_idiom
 from splat_ls.semantic.readers import iterating_attributes
 from splat_ls.semantic.references import number_of
-from splat_ls.semantic.type_errors import error_sites
+from splat_ls.semantic.type_errors import type_errors
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, Call, IndexStep, Traversal, Variable
 
@@ -42,7 +42,7 @@ def _breaks_content(splat: Splat) -> bool:
     if not context.is_for_each:
         return False
     for placed in iterating_attributes(context.placed):
-        sites = error_sites(AttributeContext(context.module, placed))
+        sites = type_errors(AttributeContext(context.module, placed))
         if any(site.is_repaired_by(context, splat.source_code) for site in sites):
             return True
     return False
