@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.evaluate.evaluate import apply_steps, evaluate, loop_scope
-from splat_ls.evaluate.type_constraint import value_of_type
+from splat_ls.evaluate.evaluate import apply_steps, evaluate, loop_scope, new_state
+from splat_ls.evaluate.type_constraint import conformed, value_of_type
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import NUMBER, STRING, Kind
-from splat_ls.value.value import Nullness, Tristate, Value, either, object_value, repeated_value, unknown_value
+from splat_ls.value.value import UNKNOWN, Nullness, Tristate, Value, either, object_value, repeated_value, unknown_value
 from tests.support.answer import evaluated
 
 VARIABLES = {
@@ -149,3 +149,25 @@ def test_apply_steps() -> None:
 @pytest.mark.parametrize("text", ["strings", "list(strings)", "object({ a = b })", "object({ (a) = string })", "1"])
 def test_other_expressions_are_no_types(text: str) -> None:
     assert constraint(text) is None
+
+
+@pytest.mark.parametrize(
+    ("argument", "size"),
+    [
+        ("{ size = 1 }", 1),
+        ("{}", 2),
+        ("{ size = null }", 2),
+        ("{ size = var.on ? 1 : null }", UNKNOWN),
+        ("var.on ? { size = 1 } : {}", UNKNOWN),
+    ],
+)
+def test_an_optional_attribute_may_have_its_default(argument, size):
+    assert passed(argument, "object({ size = optional(number, 2) })").member("size").data == size
+
+
+def test_a_bare_list_keeps_its_elements():
+    assert str(passed("var.disks[*].size", "list").type) == "list(number)"
+
+
+def passed(argument, type_):
+    return conformed(evaluated(argument, SCOPE), parse_expression(type_), constraint(type_), new_state())
