@@ -24,9 +24,7 @@ def splat_sentence(found: Sequence[Splat]) -> str:
     """Returns what the splats of a traversal give together if they don't fail, and none is one of a map."""
     first = found[0]
     if first.source_value.data is None and may_show(first.source_value, Detail.VALUE):
-        state = "disabled" if whole_block(first.context, first.site.source) else "null"
-        is_literal = isinstance(first.site.source, Keyword)
-        return "An empty list" if is_literal else f"An empty list: {as_code(first.source_text)} is {state}"
+        return _of_null(first)
     if first.role is Role.SINGLE:
         sentence = _of_single(first)
     elif first.site.rest:
@@ -49,20 +47,32 @@ def _steps(splat: Splat, start: int, end: int | None = None) -> str:
     return equivalent_steps(splat.site.traversal, splat.context.source_text, start, end)
 
 
+def _of_null(splat: Splat) -> str:
+    if isinstance(splat.site.source, Keyword):
+        return "An empty list"  # `null[*]`
+    state = "disabled" if whole_block(splat.context, splat.site.source) else "null"
+    return f"An empty list: {as_code(splat.source_text)} is {state}"
+
+
+def _read_from(path: str, owner: str) -> str:
+    """Returns ``the `id` of OWNER``, or just the owner if the path is empty."""
+    return f"{of_path(path)} {owner}" if path else owner
+
+
 def _of_single(splat: Splat) -> str:
     """Returns the sentence for one value, or none."""
-    site, source = splat.site, as_code(splat.source_text)
-    block = whole_block(splat.context, site.source)
+    source = as_code(splat.source_text)
+    block = whole_block(splat.context, splat.site.source)
     kind = block.noun if block else "value"
-    may_be_null = splat.source_value.null is not Nullness.NEVER
-    path = _steps(splat, site.marker + 1, site.each_end)
-    inner = f"{of_path(path)} {source}" if path else source
-    if site.rest:
-        return f"{inner}, which is a single {kind}"
-    if not may_be_null:
+    result = _read_from(splat.each_code, source)
+    if splat.site.rest:
+        return f"{result}, which is a single {kind}"  # `aws_vpc.main.*.id[0]`
+    if splat.source_value.null is Nullness.NEVER:
         return f"a list with one element: {source} is a single {kind}"
-    if path or block:
-        return f"a list with {inner}, or an empty list if that's {'disabled' if block else 'null'}"
+    if block:
+        return f"a list with {result}, or an empty list if that's disabled"
+    if splat.each_code:
+        return f"a list with {result}, or an empty list if that's null"
     return "a list with the value in it, or an empty list if it's null"
 
 
@@ -80,53 +90,68 @@ def _of_whole_list(splat: Splat) -> str:
     """Returns the sentence for a legacy splat that's followed by an index or by another splat."""
     site = splat.site
     step = site.rest[0]
-    path = _steps(splat, site.marker + 1, site.each_end)
-    each = elements(splat.context, site.source)
+    path = splat.each_code + _steps(splat, start=site.each_end + 1)
+    members = elements(splat.context, site.source)
     if isinstance(step, FullSplatStep | LegacySplatStep):
-        return f"{of_path(path + _steps(splat, site.each_end + 1))} {each.each}" + _if_list(splat)
-    path += _steps(splat, site.each_end + 1)
-    word = ordinal(number_of(step))
-    whose = f"the {word} {each.name}" if word else f"one {each.name}"
-    index = as_code(_steps(splat, site.each_end, site.each_end + 1))
-    return f"{of_path(path) + ' ' if path else ''}{whose}: {index} applies to the whole list"
+        return _read_from(path, members.each) + _if_list(splat)  # `x.*.a[*].b`
+    position = ordinal(number_of(step))
+    owner = f"the {position} {members.name}" if position else f"one {members.name}"
+    index = as_code(_steps(splat, start=site.each_end, end=site.each_end + 1))
+    return f"{_read_from(path, owner)}: {index} applies to the whole list"
 
 
 def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
-    """Returns the sentence for what a splat reads from each element."""
-    site = splat.site
-    each = elements(splat.context, site.source)
-    if each.count == 0:
-        return f"an empty list: there are no {each.name}s"
-    path = _steps(splat, site.marker + 1)
-    inner = [other for other in others if other.site.outer is not None]
-    is_nested = bool(inner) and all(other.site.each_end == len(site.traversal.steps) for other in inner)
-    if is_nested:
-        return _nested(inner, path, each.each) + _if_list(splat)
-    word = ordinal(number_of(site.each_steps[0])) if len(site.each_steps) == 1 else None
-    if word and splat.source_value.each.is_sequence:
-        return f"the {word} element of each inner list"
-    if each.count == 1:
-        return f"a list with {of_path(path)} the only {each.name}"
-    if each.is_switch:
-        return f"a list with {of_path(path)} the {each.name}, or an empty list if there's none"
-    return f"{of_path(path)} {each.each}" + _if_list(splat)
+    """Returns the sentence for what a splat reads from each element. `others` are the splats to its right."""
+    steps = splat.site.each_steps
+    path = splat.each_code
+    members = elements(splat.context, splat.site.source)
+    if members.count == 0:
+        return f"an empty list: there are no {members.name}s"
+    # With an index after a legacy splat, as in `x[*].nics.*.ip[0]`, the inner results aren't lists.
+    if others and not any(other.site.rest for other in others):
+        return _nested(others, path, members.each) + _if_list(splat)
+    position = ordinal(number_of(steps[0]))
+    if position and len(steps) == 1 and splat.source_value.each.is_sequence:
+        return f"the {position} element of each inner list"  # `grid[*][0]`
+    if members.count == 1:
+        return f"a list with {of_path(path)} the only {members.name}"
+    if members.is_switch:
+        return f"a list with {of_path(path)} the {members.name}, or an empty list if there's none"
+    return f"{of_path(path)} {members.each}" + _if_list(splat)
 
 
 def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
     """Returns the sentence for splats in a splat. `path` is what's read from each element, `each` are the elements."""
     splat = inner[0]
-    source, reads = own_source(splat), _steps(splat, splat.site.marker + 1)
     if len(inner) > 1 or splat.role is Role.UNKNOWN:
-        return f"a list of lists{' of lists' * (len(inner) - 1)}: {of_path(path)} {each}"
+        return f"a list{' of lists' * len(inner)}: {of_path(path)} {each}"
     if splat.role is Role.LIST:
-        if not reads:
-            return f"a list of lists: {of_path(source)} {each}" if source else _UNCHANGED
-        whose = f"each of {as_code(source)}, for {each}" if source else "each element of the inner lists"
-        return f"a list of lists: {of_path(reads)} {whose}"
-    if splat.source_value.null is Nullness.NEVER:
-        return f"a list of lists with one element each: {as_code(source) if source else 'the value'} isn't a list"
-    value = f"{of_path(reads)} {each}'s {as_code(source)}" if reads else f"{of_path(source)} {each}"
-    return f"a list of lists: {value}, if not null"
+        return _of_inner_list(splat, each)
+    return _of_inner_value(splat, each)
+
+
+def _of_inner_list(inner: Splat, each: str) -> str:
+    """Returns the sentence for `hosts[*].nics[*].ip`, where both `nics` and `ip` can be absent."""
+    source = own_source(inner)
+    path = inner.each_code
+    if source and path:
+        return f"a list of lists: {of_path(path)} each of {as_code(source)}, for {each}"
+    if source:
+        return f"a list of lists: {of_path(source)} {each}"
+    if path:
+        return f"a list of lists: {of_path(path)} each element of the inner lists"
+    return _UNCHANGED
+
+
+def _of_inner_value(inner: Splat, each: str) -> str:
+    """Returns the sentence for `hosts[*].gpu[*].id`, where `gpu` is one value or null."""
+    source = own_source(inner)
+    if inner.source_value.null is Nullness.NEVER:
+        value = as_code(source) if source else "the value"
+        return f"a list of lists with one element each: {value} isn't a list"
+    if source and inner.each_code:
+        return f"a list of lists: {of_path(inner.each_code)} {each}'s {as_code(source)}, if not null"
+    return f"a list of lists: {_read_from(source or inner.each_code, each)}, if not null"
 
 
 def _if_list(splat: Splat) -> str:

@@ -90,6 +90,8 @@ var.hosts[*].nics[*]                     # A list of lists: the `nics` of each e
 var.hosts[*].nics[*].ports[*]            # A list of lists of lists: `nics[*].ports[*]` of each element
 var.hosts[*].gpu[*].id                   # A list of lists: the `id` of each element's `gpu`, if not null
 var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
+var.hosts[*][*].name                     # A list of lists: the `name` of each element, if not null
+var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
 var.hosts[*].nope                        # Fails: the elements have no `nope`
 var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
 var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
