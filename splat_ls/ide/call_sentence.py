@@ -2,12 +2,25 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from splat_ls.ide.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.wording import elements, public_length
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
+
+_RESULTS: Final = {
+    "alltrue": "Whether all elements are true. True if there are none",
+    "anytrue": "Whether any element is true. False if there are none",
+    "coalescelist": "The first list that isn't empty. Fails if all are empty",
+    "compact": "The list without empty strings and nulls",
+    "concat": "One list with the elements of all arguments, in order",
+    "distinct": "The list without duplicates",
+    "toset": "A set of the elements, without duplicates or order",
+}
+"""The sentences that don't depend on the arguments."""
 
 
 def is_in_pipeline(context: Context, call: Call) -> bool:
@@ -43,7 +56,7 @@ def call_sentence(context: Context, call: Call) -> str:
             return "All instances, in the order of their keys"
         case "values", [_]:
             return "The values of the map, in the order of its keys"
-    return ""
+    return _RESULTS.get(call.name, "")
 
 
 def _one(list_: Context) -> str:

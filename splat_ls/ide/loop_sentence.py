@@ -19,6 +19,7 @@ from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tu
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
 """A name that's probably a singular noun: `subnet` or `node_pool`, but not `v`, `cfg`, `members` or `enabled`."""
 _NOT_NOUNS: Final = frozenset({"conf", "config", "data", "each", "elem", "index", "info", "item", "that", "value"})
+_ACRONYMS: Final = frozenset({"arn", "az", "cidr", "id", "ip", "url", "vm", "vpc"})
 _FILTERED: Final = ", unless it's filtered out"
 
 
@@ -43,12 +44,14 @@ class _Loop:
         name = self.node.value_name
         from_source = element_noun(self.node.source, self.context.scope.bound)
         if name == from_source or _is_noun(name):
-            return name.replace("_", " ")
+            return _as_words(name)
         if elements(self.context, self.node.source).name == "instance":
             return "instance"
         if self.source.value().each.is_sequence:
             return None  # If `var.members` is a map of lists, an element isn't a member.
-        return from_source
+        if from_source is None or from_source == "key":
+            return None  # For `var.keys`, nobody would understand "each key's key".
+        return _as_words(from_source)
 
     @property
     def noun(self) -> str:
@@ -211,7 +214,7 @@ def _each(loops: Sequence[_Loop]) -> str:
 def _each_owner(outer: _Loop) -> str:
     key = outer.node.key_name
     if key and _is_noun(key) and not outer.own_noun:
-        return f"each {key.replace('_', ' ')}"  # `for role, members in var.iam : [for member in members : …]`
+        return f"each {_as_words(key)}"  # `for role, members in var.iam : [for member in members : …]`
     return outer.each
 
 
@@ -275,6 +278,10 @@ def _is_opaque(loop: _Loop) -> bool:
 
 def _is_noun(name: str) -> bool:
     return bool(_WORD.fullmatch(name)) and name.rpartition("_")[2] not in _NOT_NOUNS
+
+
+def _as_words(name: str) -> str:
+    return " ".join(word.upper() if word in _ACRONYMS else word for word in name.split("_"))
 
 
 def _path_code(path: str) -> str:

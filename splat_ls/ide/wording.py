@@ -10,9 +10,10 @@ from splat_ls.ide.shape import type_of
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.instance_keys import is_switch
 from splat_ls.semantic.messages import as_code, short_code
-from splat_ls.semantic.references import whole_block
+from splat_ls.semantic.references import exact_address, whole_block
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.nodes import Call, Expression, unwrap
+from splat_ls.text.markup import code_span
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -59,6 +60,8 @@ def each_element_of(source: Context, fallback: str | None = None) -> str:
     """Returns ``each element of `var.zones` ``. `fallback` names a source that can't be quoted."""
     assert isinstance(source.node, Expression)
     each = f"each {elements(source, source.node).name}"
+    if address := exact_address(source.node):
+        return f"{each} of {code_span(address)}"
     name = fallback
     if may_show(source.value(), Detail.TYPE):  # Otherwise, the code might be `[sensitive("…")]`.
         name = short_code(source.text) or fallback

@@ -181,6 +181,9 @@ A map of lists, grouped by `host.name`, with the `nics` of each host
 { for k, o in terraform_data.keyed : k => o.id }
 A map from each instance's key to its `id`
 
+{ for k, v in var.keys : k => v.id }
+A map from each element's key to its `id`
+
 { for i, zone in var.zones : zone => i }
 A map from each zone to its position
 
