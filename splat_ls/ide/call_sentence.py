@@ -7,6 +7,7 @@ from typing import Final
 from splat_ls.ide.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.wording import elements, public_length
 from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
@@ -93,4 +94,4 @@ def _has_at_most_one(list_: Context) -> bool:
     found = splats(list_)
     if not found or found[0].site.rest:
         return False
-    return found[0].role is Role.SINGLE or elements(list_, found[0].site.source).is_switch
+    return has_at_most_one(found[0])

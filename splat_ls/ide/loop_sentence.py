@@ -231,7 +231,7 @@ def _filter(loops: Sequence[_Loop]) -> str:
     code = outermost.code(condition)
     if condition is outermost.node.condition and not outermost.is_used_in(condition):
         return f". Empty if {code or 'the condition'} is false"  # `for k, v in x : k => v if var.create`
-    return f", if {code}" if code else _FILTERED
+    return f", where {code}" if code else _FILTERED
 
 
 def _nested_loops(context: Context, through: str | None = None) -> list[_Loop]:

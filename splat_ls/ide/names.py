@@ -2,47 +2,47 @@
 
 from __future__ import annotations
 
-from splat_ls.ide.cursor import binding_loop
 from splat_ls.ide.explanation import Explanation, explain
 from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, shape_of
 from splat_ls.ide.wording import capitalized, each_element_of, key_noun, of_path
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
-from splat_ls.module.resolve import iterator_name, repeating_blocks, repetition_of
+from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import argument_context, binding_iteration
 from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.references import exact_address, prefix
 from splat_ls.splat.site import step_name
 from splat_ls.splat.text import equivalent_steps
-from splat_ls.syntax.items import attributes_in
-from splat_ls.syntax.nodes import For, Node, TemplateFor, Traversal, Variable, has_splat
+from splat_ls.syntax.nodes import For, Node, Traversal, has_splat
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import Detail, may_show, value_outline
+from splat_ls.value.type import Kind
 from splat_ls.value.value import string_value, tuple_value
 
 
-def explain_loop_variable(context: Context, loop: For | TemplateFor, name: str) -> Explanation:
-    """Explains a variable of a loop. `context` is one of its uses."""
-    source = context.attribute.context_of(loop.source)
-    sentence = each_element_of(source, fallback="the collection")
-    if name != loop.value_name:
-        sentence = f"the {key_noun(source.value(), name)} of {sentence}"
+def explain_loop_variable(context: Context, name: str) -> Explanation | None:
+    """Explains the use of a name, None unless it's a variable of a `for`."""
+    loop = binding_iteration(context)
+    if loop is None or loop.is_block:
+        return None
+    sentence = each_element_of(loop.source, fallback="the collection")
+    if name == loop.key_code:
+        sentence = f"the {key_noun(loop.source.value(), name)} of {sentence}"
     return Explanation(capitalized(sentence), shape=shape_of(context))
 
 
 def explain_reference(context: Context, reference: Traversal) -> Explanation | None:
     """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. None for other references."""
-    if not isinstance(reference.source, Variable) or context.value().error:
+    if context.value().error:
         return None
-    root = reference.source.name
-    if loop := binding_loop(context, root):
-        source = context.attribute.context_of(loop.source)
-        path = equivalent_steps(reference, context.source_text)
-        return Explanation(capitalized(f"{of_path(path)} {each_element_of(source)}"), shape=shape_of(context))
-    if for_each := _for_each_behind(context, root):
-        return _explain_iterator(context, reference, for_each)
-    if root == "local":
+    iteration = binding_iteration(context)
+    if iteration is None:
         return _explain_local_reference(context, reference)
-    return None
+    if iteration.is_block:
+        return _explain_iterator(context, reference, for_each=iteration.source.unwrapped)
+    path = equivalent_steps(reference, context.source_text)
+    return Explanation(capitalized(f"{of_path(path)} {each_element_of(iteration.source)}"), shape=shape_of(context))
 
 
 def explain_attribute(attribute: AttributeContext) -> Explanation | None:
@@ -64,25 +64,14 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
     return None
 
 
-def _for_each_behind(context: Context, name: str) -> Context | None:
-    """Returns the value of the `for_each` that binds `each` or an iterator."""
-    blocks = repeating_blocks(context.placed)
-    binding = [block for block in blocks if block.type == "dynamic" and iterator_name(block) == name]
-    if not binding and name == "each":
-        binding = list(blocks[:1])
-    if not binding:
-        return None
-    for placed in attributes_in(blocks[0]):
-        if placed.blocks[-1] is binding[-1] and placed.attribute.name == "for_each" and placed.attribute.value:
-            return AttributeContext(context.module, placed).root.unwrapped
-    return None
-
-
 def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
+    is_key = step_name(reference.steps[0]) == "key"
+    equals_key = is_key or for_each.value().type.kind is Kind.SET  # For a set, `each.value` is the key, too.
+    if equals_key and repetition_of(for_each.placed) and (keys := _instance_keys(for_each)):
+        return Explanation("The instance's key, which is one of these", shape=keys)
+
     sentence = each_element_of(for_each, fallback="`for_each`")
-    if step_name(reference.steps[0]) == "key":
-        if repetition_of(for_each.placed) and (keys := _instance_keys(for_each)):
-            return Explanation("One of the keys of the instances", shape=keys)
+    if is_key:
         sentence = f"the {key_noun(for_each.value())} of {sentence}"
     if path := equivalent_steps(reference, context.source_text, start=1):
         sentence = f"{of_path(path)} {sentence}"
@@ -90,12 +79,14 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
 
 
 def _explain_local_reference(context: Context, reference: Traversal) -> Explanation | None:
-    declaration = context.module.declaration(f"local.{step_name(reference.steps[0])}")
-    placed = declaration.placed("value") if declaration else None
-    if placed is None or placed.attribute.value is None:
+    address = exact_address(prefix(reference, 1))
+    if address is None or not address.startswith("local."):
         return None
-    definition = AttributeContext(context.module, placed).root.unwrapped
-    if not _is_built_by_iteration(definition):
+    declaration = context.module.declaration(address)
+    if declaration is None:
+        return None
+    definition = argument_context(context.module, declaration, "value")
+    if definition is None or not _is_built_by_iteration(definition):
         return None
     if len(reference.steps) > 1:
         return Explanation(shape=shape_of(context))

@@ -113,7 +113,7 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
 [for s in local.null_ : s.id]            # Fails: `local.null_` is null
 [for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`. Probably meant:
-[for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae`. Probably meant:
+[for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae` (the fallback always wins). Probably meant:
 [for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each hole
 
 terraform_data.only[*].id                # A list with the `id` of the only instance
@@ -155,7 +155,7 @@ A list with the index of each element of `var.any`
 A list with `length(v)` for each element of `var.members`
 
 [for host in var.hosts : host.name if host.gpu != null]
-A list with the `name` of each host, if `host.gpu != null`
+A list with the `name` of each host, where `host.gpu != null`
 
 [for host in var.hosts : { a = host.name } if var.on]
 A list with one object for each host. Empty if `var.on` is false

@@ -40,10 +40,13 @@ locals {
   sizes  = toset(var.disks[*].size)
   ids    = compact(aws_eip.nat[*].id)
   arns   = [for vpc in aws_vpc.this : vpc.arn]
-  others = [local.plain, local.sizes]
 }
 
 resource "aws_vpc" "this" { for_each = var.networks }
+resource "aws_iam_user" "all" {
+  for_each = toset(local.plain)
+  name = each.value
+}
 resource "aws_eip" "nat" { count = var.on ? 1 : 0 }
 resource "aws_eip" "pair" { count = 2 }
 resource "aws_eip" "hidden" { count = var.secret }
@@ -81,7 +84,8 @@ HOVERS = {
     "$0compact(": "The list without empty strings and nulls\nType: list(string)\nBy default: []",
     "$0for_each = { for subnet": 'The keys of the instances\nBy default: ["dev-app", "prod-db"]',
     "$0for_each = { for i": "One instance for each element\nType: map(object({ size = number }))",
-    "each.$0key": 'One of the keys of the instances\nBy default: ["dev-app", "prod-db"]',
+    "name = each.$0value": 'The instance\'s key, which is one of these\nValue: ["a"]',
+    "each.$0key": 'The instance\'s key, which is one of these\nBy default: ["dev-app", "prod-db"]',
     "$0each.value.vpc": "Each element of `for_each`\nType: object({ key = string, vpc = string })",
     "each.value.$0vpc": "The `vpc` of each element of `for_each`\nType: string",
     "$0for_each = var.disks": "One `ebs_block_device` block for each element\nType: list(object({ size = number }))",

@@ -19,6 +19,10 @@ resource "terraform_data" "switch" {
 """
 DECLARATIONS = """
 variable "disks" { type = list(object({ size = number })) }
+locals {
+  nested = [for a in [1] : [for b in [2] : { size = b }]]
+  first  = local.nested[*].size
+}
 resource "aws_subnet" "keyed" { for_each = var.zones }
 resource "aws_subnet" "two" { count = 2 }
 resource "aws_subnet" "switch" { count = var.on ? 1 : 0 }
@@ -59,6 +63,7 @@ def test_titles(marked, title):
     "marked",
     [
         "var.disks[$0*].sise",
+        "local.nested[$0*].size",
         "[$0for disk in var.disks : disk.sise]",
         "$0element(var.disks[*].sise, 0)",
         "aws_subnet.keyed[$0*].id",
