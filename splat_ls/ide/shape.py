@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.syntax.nodes import Call, For, Node, unwrap
+from splat_ls.syntax.nodes import Call, For, unwrap
 from splat_ls.value.outline import Outline, in_call
 from splat_ls.value.shown import type_outline, value_outline
 from splat_ls.value.type import Kind
@@ -38,7 +38,7 @@ def shape_of(context: Context) -> Shape:
 
 def type_of(context: Context) -> Outline:
     value = context.value()
-    if _builds_map(context.node):
+    if _builds_map(context):
         return in_call("map", type_outline(value.each))
     return type_outline(value)
 
@@ -46,7 +46,7 @@ def type_of(context: Context) -> Outline:
 def telling_value(context: Context) -> Outline | None:
     """Returns the value of a node if it says more than its type, which `[(string), (string)]` doesn't."""
     value = context.value()
-    if _builds_map(context.node) or _has_known_part(value):
+    if _builds_map(context) or _has_known_part(value):
         return value_outline(value)
     return None
 
@@ -81,13 +81,16 @@ def _has_empty_collection(value: Value) -> bool:
     return value.length == 0 or value.data is None or any(map(_has_empty_collection, value.members))
 
 
-def _builds_map(node: Node) -> bool:
+def _builds_map(context: Context) -> bool:
     """Returns whether a node computes its keys. Its result is an object to the engine, but a map to people."""
-    match node:
+    match context.node:
         case For(braces=True) | Call(name="zipmap"):
             return True
         case Call(name="merge", arguments=(argument,), expand=True):
             return isinstance(unwrap(argument), For)
+        case Call(name="merge", arguments=arguments) if context.value().each.type.kind is not Kind.UNKNOWN:
+            # `merge(local.fixed, { for … })`. With values of mixed types, it's an object with some more attributes.
+            return any(isinstance(unwrap(argument), For) for argument in arguments)
     return False
 
 

@@ -37,6 +37,7 @@ locals {
       for subnet in network.subnets : { key = "${name}-${subnet.name}", vpc = aws_vpc.this[name].id }
     ]
   ])
+  ports  = merge({ ssh = 22 }, { for name in local.plain : name => aws_lb_listener.web.port })
   sizes  = toset(var.disks[*].size)
   ids    = compact(aws_eip.nat[*].id)
   arns   = [for vpc in aws_vpc.this : vpc.arn]
@@ -47,6 +48,7 @@ resource "aws_iam_user" "all" {
   for_each = toset(local.plain)
   name = each.value
 }
+resource "aws_lb_listener" "web" {}
 resource "aws_eip" "nat" { count = var.on ? 1 : 0 }
 resource "aws_eip" "pair" { count = 2 }
 resource "aws_eip" "hidden" { count = var.secret }
@@ -115,6 +117,12 @@ def all_hovers(text):
 def test_hover(marked):
     offset = MODULE.index(marked.replace("$0", "")) + marked.index("$0")
     assert text_at(module_of(MODULE), offset, is_markdown=False).replace("\n\n", "\n") == HOVERS[marked]
+
+
+def test_computed_keys_make_a_map():
+    module = module_of(MODULE)
+    shape = hover(module.files["main.tf"], module, MODULE.index("merge(")).explanation.shape
+    assert (str(shape.type), str(shape.value)) == ("map(number)", "{ a = (number), ssh = 22 }")
 
 
 @pytest.mark.parametrize("size", [5, 12, 40])
