@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
-from splat_ls.semantic.definitions import binding_iteration, iterations
+from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.semantic.typos import attribute_names, similar_attribute
@@ -27,16 +27,25 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
 
     # The name may belong to the element: `disk.name`, `each.key.name`, or `each.value.name` in a `dynamic` block.
     if own and at <= int(own.is_block):
-        for iteration in (own, *iterations(context)):
-            if site.name in attribute_names(iteration.source.value().each):
-                yield replace_node(context, iteration.element_code + steps)
+        innermost, *outer = iterations(context)
+        yield from _from_element(site, [own, innermost], steps)
+        if not site.is_typo:
+            yield from map(manual, _from_element(site, outer, steps))
 
     name = similar_attribute(site.failure.actual, site.name)
     if name and is_name(name):
         step = f".{name}" if isinstance(site.step, AttributeStep) else f'["{name}"]'
-        yield replace_node(context, step, site.step)
+        fix = replace_node(context, step, site.step)
+        yield fix if site.is_typo else manual(fix)  # `members` may be something else than `member`.
     elif site.iterator:
         yield replace_node(context, f"{site.iterator}.value{steps}")  # The element's type is unknown.
+
+
+def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:
+    """Yields a fix for each iteration whose elements have the missing attribute."""
+    for iteration in candidates:
+        if site.name in attribute_names(iteration.source.value().each):
+            yield replace_node(site.context, iteration.element_code + steps)
 
 
 def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:

@@ -25,8 +25,8 @@ from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors
 from splat_ls.splat.from_for import mentions
-from splat_ls.splat.text import before_splat, tokens_with_trivia
-from splat_ls.syntax.nodes import For, Traversal, Tuple, Variable
+from splat_ls.splat.text import tokens_with_trivia
+from splat_ls.syntax.nodes import Conditional, For, Object, Traversal, Tuple, Variable
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -158,11 +158,23 @@ def _swapped_variables(source: Context) -> Cause | None:
 
 
 def _one_object(context: Context) -> Cause | None:
-    """Suspects the `for_each = var.disk` of a `dynamic` block."""
-    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic" or not is_one_object(context.value()):
+    """Suspects the `for_each = var.disk` of a `dynamic` block, and `var.on ? var.disk : {}`."""
+    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic":
         return None
-    repair = f"{before_splat(context.expression, context.source_text)}[*]"
-    message = f"{as_code(context.text)} is one object, so `for_each` iterates over its attributes"
+    context = context.unwrapped
+    text_of = context.placed.text_of
+    match context.node:
+        case Conditional(condition=condition, yes=source, no=Object(items=())):
+            repair = f"{text_of(condition)} ? [{text_of(source)}] : []"
+        case Conditional(condition=condition, yes=Object(items=()), no=source):
+            repair = f"{text_of(condition)} ? [] : [{text_of(source)}]"
+        case Traversal() | Object() as source:
+            repair = f"{context.text}[*]"
+        case _:
+            return None
+    if not is_one_object(context.value(source)):
+        return None
+    message = f"{as_code(text_of(source))} is one object, so `for_each` iterates over its attributes"
     return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
 
 
@@ -171,6 +183,8 @@ def _nested_lists(context: Context) -> Cause | None:
     match context.node:
         case For(braces=False):
             is_nested = context.value().each.is_sequence
+        case Tuple(items=(Traversal() as item,)) if list_items(context):
+            return Cause(CauseKind.NESTED_LISTS, context, context.placed.text_of(item))  # `[var.ids]`
         case Tuple():
             # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
             is_nested = any(not isinstance(item.node, Tuple) for item in list_items(context))

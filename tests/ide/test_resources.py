@@ -60,7 +60,7 @@ def test_no_second_choice_that_always_fails(value: str, fixes: list[str]) -> Non
         ("aws_acm_certificate.site.domain_validation_options", "for-each-list"),
         ("aws_instance.web[0].vpc_security_group_ids", None),
         ("aws_instance.web[0].tags", None),
-        ("aws_instance.web[0].added_next_year", None),
+        ("aws_instance.web[0].added_next_year", "unknown-attribute"),
         ("{ for each in aws_acm_certificate.site.domain_validation_options : each.domain_name => each }", None),
     ],
 )

@@ -26,7 +26,9 @@ COUNTED = "count = length(var.zones)\n  input = var.zones[count.index]"
 KEYED = "for_each = toset(var.zones)\n  input = each.key"
 SWITCHED = 'count = var.on ? 1 : 0\n  input = "a"'
 ENABLED = 'input = "a"\n  lifecycle { enabled = var.on }'
-BEFORE = {KEYED: COUNTED, ENABLED: SWITCHED}
+FILTERED = "for_each = { for i, zone in var.zones : zone => i if zone != null }\n  input = each.key"
+HALF_KEYED = "for_each = { for i, zone in var.zones : zone => i if true }\n  input = var.zones[count.index]"
+BEFORE = {KEYED: COUNTED, HALF_KEYED: COUNTED, ENABLED: SWITCHED}
 
 # `X` stands for the block. Every module has these readers, and an output with one of the values below.
 READERS = """locals { all = X }
@@ -48,6 +50,7 @@ VALUES = {
         "[for o in X : o.input]",
         "element(X, 0).input",
     ],
+    HALF_KEYED: ["zipmap(var.zones, X.*.input)", "element(X[*].input, 0)"],
     ENABLED: [
         '[try(X[0].input, "none"), can(X[0].id), can(X[0])]',
         'length(X) > 0 ? "in-${X[0].input}" : "none"',
@@ -97,6 +100,25 @@ def test_only_offered_on_a_reference_that_it_updates(reference, is_offered):
     cursor = tree.text.index(reference)
     offered = actions("readers.tf", tree, module, check_once(tree, module, Settings(), RULES), Span(cursor, cursor))
     assert any(action.title.startswith("Update ") for action in offered) is is_offered
+
+
+def test_a_filter_is_kept():
+    title, files = update(files_with(FILTERED, "element(X[*].input, 0)"))
+    assert (
+        "element([for i, zone in var.zones : terraform_data.x[zone].input if zone != null], 0)" in files["readers.tf"]
+    )
+    assert title == "Update 2 of 3 references to `terraform_data.x`"
+
+
+@pytest.mark.parametrize("value", ["element(X[*].input, 0)", "zipmap(var.zones, X[*].input)", "[for i, o in X : i]"])
+def test_positions_are_left_to_the_author_if_the_order_is_unknown(value):
+    title, files = update(files_with("for_each = zipmap(var.zones, var.zones)", value))
+    assert title == "Update 1 of 3 references to `terraform_data.x`"
+    assert value.replace("X", "terraform_data.x") in files["readers.tf"]
+
+
+def test_own_count_index():
+    assert "input = each.key\n" in update(files_with(HALF_KEYED, "1"))[1]["main.tf"]
 
 
 def test_exported_block_stays_a_list():

@@ -451,3 +451,18 @@ output "route" {
 output "zipped" {
   value = terraform_data.zipped["b"].id
 }
+
+### A number is converted to a string, both as a key and as an index
+module "house" {
+  source = "./house"
+  floors = [{ number = 0, exit = 0 }, { number = 4, exit = 0 }]
+}
+#- house/main.tf
+variable "floors" { type = list(object({ number = number, exit = number })) }
+resource "terraform_data" "floor" {
+  for_each = { for floor in var.floors : floor.number => floor }
+}
+resource "terraform_data" "stairs" {
+  for_each = { for floor in var.floors : floor.number => floor }
+  input    = [terraform_data.floor[each.value.exit].id, terraform_data.floor[0].id]
+}

@@ -1,0 +1,133 @@
+"""Advice is what the author very likely meant. Other readings are only in the menu, or not offered at all."""
+
+import pytest
+
+from tests.rules.support import findings_of
+
+MODULE = """
+variable "on" { type = bool }
+variable "any" {}
+variable "names" { type = list(string) }
+variable "hosts" { type = list(object({ name = string, up = bool })) }
+variable "sites" { type = map(object({ name = string, net = string, group = optional(string) })) }
+resource "aws_subnet" "a" { count = length(var.names) }
+resource "aws_subnet" "b" { count = 3 }
+resource "aws_eip" "off" { count = var.on ? 0 : 1 }
+resource "aws_vpc" "site" { for_each = var.sites }
+resource "aws_vpc" "named" { for_each = toset(var.names) }
+resource "other_thing" "site" { for_each = var.sites }
+resource "aws_eks_cluster" "main" {}
+"""
+
+
+def only_finding(code):
+    ((_, finding),) = findings_of({"main.tf": MODULE + code})
+    return finding
+
+
+def local(value):
+    return f"locals {{ value = {value} }}\n"
+
+
+def instance(*lines):
+    return "\n".join(['resource "aws_instance" "web" {', *lines, "}\n"])
+
+
+def disks(for_each, line):
+    return instance(
+        'dynamic "ebs_block_device" {', f"for_each = {for_each}", "iterator = disk", "content {", line, "}", "}"
+    )
+
+
+@pytest.mark.parametrize(
+    ("code", "advice"),
+    [
+        (local('aws_subnet.a[*].id + var.names + ["x"]'), 'concat(aws_subnet.a[*].id, var.names, ["x"])'),
+        (local("values(aws_subnet.a)[*].id"), "aws_subnet.a"),
+        (local('["${var.hosts[*].name}/32"]'), 'formatlist("%s/32", var.hosts[*].name)'),
+        (local('var.hosts["*"].name'), "var.hosts[*].name"),
+        (local('join(",", [var.names, var.any])'), "flatten([var.names, var.any])"),
+        (
+            local("aws_eks_cluster.main.certificate_authority.data"),
+            "aws_eks_cluster.main.certificate_authority[0].data",
+        ),
+        (local("var.on ? aws_subnet.b[0].id : aws_eip.off[*].id"), "aws_eip.off[0].id"),
+        (local("[for name in var.names : aws_vpc.named.id]"), "aws_vpc.named[name].id"),
+        (local("aws_vpc.named[*].id"), "values(aws_vpc.named)[*].id"),
+        (local("element(aws_vpc.named, 0)"), "[for k in var.names : aws_vpc.named[k]]"),
+        (instance("count = aws_subnet.a[*].id"), "length(aws_subnet.a[*].id)"),
+        (instance("count = 3", 'ami = "in ${aws_subnet.b[*].id}"'), "aws_subnet.b[count.index].id"),
+        (instance("count = length(var.hosts)", "ami = var.hosts.name"), "var.hosts[count.index].name"),
+        (instance("for_each = var.sites", "security_groups = each.value.group"), "each.value.group[*]"),
+        (instance("for_each = var.sites", "security_groups = each.value.name"), "[each.value.name]"),
+        (instance("for_each = var.sites", "ami = other_thing.site[*].id[each.key]"), "other_thing.site[each.key].id"),
+        (
+            instance("for_each = { for k, v in var.sites : k => v if var.on }", "ami = aws_vpc.site.id"),
+            "aws_vpc.site[each.key].id",
+        ),
+        (instance("for_each = toset(var.sites[*].name)"), "values(var.sites)[*].name"),
+        (disks("var.names", "device_name = var.names"), "disk.value"),
+        (disks("var.names", "device_name = disk"), "disk.value"),
+        (disks("var.any", "device_name = disk.name"), "disk.value.name"),
+    ],
+)
+def test_applied(code, advice):
+    assert only_finding(code).best_fix.replacement == advice
+
+
+@pytest.mark.parametrize(
+    ("code", "advice"),
+    [
+        (instance("count = 2", "ami = aws_subnet.b[*].id"), "aws_subnet.b[count.index].id"),
+        (instance("for_each = aws_vpc.site", "subnet_id = each.value"), "each.value.id"),
+        (
+            instance("for_each = var.sites", "ami = aws_vpc.named.id", "host_id = aws_vpc.named[each.value.net].arn"),
+            "aws_vpc.named[each.value.net].id",
+        ),
+        (instance("ami = [for o in var.hosts : o.name if o.up]"), "one([for o in var.hosts : o.name if o.up])"),
+        (local("aws_subnet.a[*].id > 0"), "length(aws_subnet.a[*].id)"),
+        (local("element(aws_vpc.site[*].id, 0)"), "values(aws_vpc.site)[*].id"),
+        (local("toset(aws_subnet.a[*].id)[0]"), "tolist(toset(aws_subnet.a[*].id))[0]"),
+        (local("toset(var.names)[1]"), "tolist(toset(var.names))[1]"),
+    ],
+)
+def test_left_to_the_author(code, advice):
+    finding = only_finding(code)
+    assert finding.replacement == advice
+    assert finding.best_fix is None
+
+
+@pytest.mark.parametrize(
+    ("code", "remarks"),
+    [
+        (instance("ami = aws_subnet.b[*].id"), ["only the first"]),
+        (local('"https://${var.hosts[*].name}/a"'), ["one string for all", "as JSON"]),
+        (local("var.on ? aws_subnet.b[0].id : aws_subnet.a[*].id"), ["only the first", "both as lists"]),
+        (local("keys(aws_subnet.a)"), []),
+        (local("max(var.hosts[*].name)"), []),
+        (local("zipmap(aws_subnet.a[*].tags, aws_subnet.a[*].id)"), []),
+    ],
+)
+def test_no_advice(code, remarks):
+    finding = only_finding(code)
+    assert finding.full_message == finding.message
+    assert [fix.remark for fix in finding.menu] == remarks
+
+
+def test_all_elements_or_its_own():
+    finding = only_finding(instance("count = 3", "security_groups = [aws_subnet.b[*].id]"))
+    assert [fix.replacement for fix in finding.fixes] == ["aws_subnet.b[*].id", "aws_subnet.b[count.index].id"]
+    assert finding.best_fix is None
+
+
+def test_key_of_two_attributes():
+    rows = local("flatten([for host in var.hosts : [for name in var.names : { host = host.name, name = name }]])")
+    finding = only_finding(rows + instance("for_each = local.value"))
+    assert finding.replacement == '{ for o in local.value : "${o.host}/${o.name}" => o }'
+
+
+def test_fix_that_uncovers_another_fault():
+    pools = 'resource "terraform_data" "pool" {\nfor_each = { web = 80 }\ninput = each.value\n}\n'
+    finding = only_finding(pools + instance("for_each = toset(terraform_data.pool[*].input)"))
+    assert finding.replacement == "values(terraform_data.pool)[*].input"
+    assert finding.best_fix is None

@@ -1,0 +1,44 @@
+"""Whatever hid a finding under its former code still hides it."""
+
+import json
+
+import pytest
+from click.testing import CliRunner
+
+from splat_ls.cli.app import cli
+
+MODULE = """
+variable "hosts" { type = list(object({ name = string })) }
+resource "terraform_data" "m" { for_each = toset(["a"]) }
+"""
+
+
+@pytest.mark.parametrize(
+    ("line", "former", "current"),
+    [
+        ('input = "id-${var.hosts[*].name[0]}"', "splat-in-string", "splat-index"),
+        ("input = [var.hosts[*].nmae]", "bracketed-splat", "unknown-attribute"),
+        ("for_each = var.hosts[*].nmae", "for-each-list", "unknown-attribute"),
+        ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),
+        ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
+        ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
+    ],
+)
+def test_hidden_stays_hidden(tmp_path, line, former, current):
+    def codes(*options, comment=""):
+        (tmp_path / "main.tf").write_text(f'{MODULE}resource "terraform_data" "a" {{\n{line}{comment}\n}}\n')
+        result = CliRunner().invoke(cli, ["check", "--format=json", *options, str(tmp_path)], catch_exceptions=False)
+        return [finding["code"] for finding in json.loads(result.stdout)]
+
+    assert codes() == [current]
+    assert codes("--select", current) == [current]
+    assert codes("--ignore", "legacy-index") == [current]
+
+    assert codes("--ignore", former) == []
+    assert codes(comment=f" # splat-ls: ignore[{former}]") == []
+    baseline = tmp_path / "baseline.json"
+    baseline.write_text(json.dumps([["main.tf", former, line, 0]]))
+    assert codes("--baseline", str(baseline)) == []
+    for severity in ("off", "hint"):
+        (tmp_path / ".splat-ls.toml").write_text(f'rules.{former} = "{severity}"\n')
+        assert codes() == []

@@ -1,0 +1,93 @@
+"""One cause gives one finding, and its fix repairs all uses. Two causes give two findings."""
+
+import pytest
+
+from splat_ls.text.span import apply_edits
+from tests.rules.support import files_of, findings_of
+
+MODULE = """
+variable "teams" { type = map(list(string)) }
+variable "hosts" { type = list(object({ name = string })) }
+variable "sites" { type = map(object({ name = string, size = number })) }
+variable "disk" { type = object({ name = string, type = string }) }
+variable "vm" { type = object({ disks = optional(list(object({ size = number }))) }) }
+variable "nics" {
+  type    = list(object({ ip = string }))
+  default = null
+}
+resource "terraform_data" "m" { for_each = var.sites }
+"""
+PAIRS = "locals { pairs = [for team, users in var.teams : [for user in users : { team = team, user = user }]] }\n"
+MEMBERS = """resource "terraform_data" "member" {
+  for_each = { for pair in local.pairs : "${pair.team}/${pair.user}" => pair } # here
+  input    = each.value.user
+}
+output "teams" { value = [for pair in local.pairs : pair.team] }
+"""
+DISKS = """resource "aws_instance" "web" {
+  dynamic "ebs_block_device" {
+    for_each = %s
+    content {
+      device_name = ebs_block_device.value.name # here
+      volume_type = ebs_block_device.value.type
+    }
+  }
+}
+"""
+CAUSES = {
+    "pairs = flatten([for team": PAIRS + MEMBERS,
+    "flatten([for team": MEMBERS + PAIRS,
+    "for key, site in": """resource "terraform_data" "site" {
+      for_each = { for site, key in var.sites : key => site } # here
+      input    = [each.value.name, each.value.size]
+    }""",
+    "for i, host in": 'locals { a = [for host, i in var.hosts : "${i}-${host.name}"] } # here',
+    "for_each = var.disk[*]": DISKS % "var.disk",
+    "? [var.disk] : []": DISKS % "var.disk != null ? var.disk : {}",
+    "? [] : [var.disk]": DISKS % "var.disk == null ? {} : var.disk",
+    "coalesce(var.nics, [])[*].ip": """locals { a = length(var.nics) } # here
+      output "b" { value = var.nics[*].ip }
+      output "c" { value = [for nic in var.nics : nic.ip] }""",
+    "a = values(terraform_data.m)": """locals { a = terraform_data.m[*] } # here
+      output "b" { value = join(",", [for o in local.a : o.id]) }""",
+    'join(", ", values(': 'locals { a = "x ${terraform_data.m[*].id}" } # here',
+}
+
+
+@pytest.mark.parametrize(("repair", "code"), CAUSES.items(), ids=CAUSES)
+def test_one_cause(repair, code):
+    text = f"{MODULE}{code}\n"
+    ((line, finding),) = findings_of({"main.tf": text})
+    assert text.split("\n")[line].endswith("# here")
+    fixed = apply_edits(text, finding.best_fix.edits)
+    assert repair in fixed
+    assert findings_of({"main.tf": fixed}) == []
+
+
+def test_a_fix_stays_in_its_file():
+    ((_, finding),) = findings_of({"main.tf": MODULE + MEMBERS, "locals.tf": PAIRS})
+    assert finding.replacement == "flatten(local.pairs)"
+
+
+def test_cause_in_a_called_module():
+    caller = 'module "c" { source = "./c" }\nlocals { a = join(",", module.c.names) }\n#- c/main.tf\n'
+    assert findings_of(files_of(caller + MODULE + 'output "names" { value = [var.hosts[*].name] }\n')) == []
+
+
+@pytest.mark.parametrize(
+    ("value", "codes"),
+    [
+        ("[for o in terraform_data.m[*] : var.hosts[*].nmae]", {"map-splat", "unknown-attribute"}),
+        ("{ a = terraform_data.m[*], b = var.hosts }.b[*].nmae", {"map-splat", "unknown-attribute"}),
+        ("var.vm.disks.*.size[0]", {"legacy-splat-index", "nullable-list-splat"}),
+        ('join(",", [var.hosts[*].name, var.disk.nmae])', {"bracketed-splat", "unknown-attribute"}),
+    ],
+)
+def test_two_causes(value, codes):
+    findings = findings_of({"main.tf": f"{MODULE}locals {{ a = {value} }}\n"})
+    assert sorted(finding.code for _, finding in findings) == sorted(codes)
+
+
+def test_one_wrong_variable_is_no_swap():
+    ((_, finding),) = findings_of({"main.tf": MODULE + "locals { a = [for k, v in var.sites : [k.name, v.size]] }\n"})
+    assert finding.replacement == "v.name"
