@@ -199,7 +199,7 @@ output "hosts" { value = templatefile("hosts.tftpl", { all = aws_eip.a }) }
     assert "{ all = [for k in var.zones : aws_eip.a[k]] }" in file.after(action)
 
 
-async def test_requests_are_answered_between_blocks(tmp_path, monkeypatch):
+async def test_requests_are_answered_between_attributes(tmp_path, monkeypatch):
     monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
     editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}})
     file = editor.open("main.tf", USE + OLD + BLOCK)
