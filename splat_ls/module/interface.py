@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import operator
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from splat_ls.syntax.items import Block
+from splat_ls.syntax.items import Attribute, Block
+from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.tree import Tree
 
 
@@ -14,34 +16,50 @@ class Interface:
     """Cache key: the blocks and attributes of some files, without the comments and whitespace between them."""
 
     trees: Mapping[str, Tree]
+    is_same_attribute: Callable[[Attribute, Attribute], bool] = operator.is_
+    """For cached values, equal text isn't enough, because they point at nodes. An edit keeps the other attributes."""
 
     def __eq__(self, other: object) -> bool:
         if not isinstance(other, Interface) or list(self.trees) != list(other.trees):
             return False
-        return all(_has_same_code(tree, other.trees[path]) for path, tree in self.trees.items())
+        return all(self._has_same_code(tree, other.trees[path]) for path, tree in self.trees.items())
 
     def __hash__(self) -> int:
         return hash(tuple(self.trees))
 
+    def _has_same_code(self, new: Tree, old: Tree) -> bool:
+        return new is old or self._are_same_blocks(_top_blocks(new), _top_blocks(old))
 
-def _has_same_code(new: Tree, old: Tree) -> bool:
-    return new is old or _are_same_blocks(_top_blocks(new), _top_blocks(old))
+    def _are_same_blocks(self, new: Sequence[Block], old: Sequence[Block]) -> bool:
+        return len(new) == len(old) and all(map(self._is_same_block, new, old))
+
+    def _is_same_block(self, new: Block, old: Block) -> bool:
+        if new is old:
+            return True
+        if new.type != old.type or new.labels != old.labels or len(new.attributes) != len(old.attributes):
+            return False
+        for (_, new_attribute), (_, old_attribute) in zip(new.attributes, old.attributes, strict=True):
+            if not self.is_same_attribute(new_attribute, old_attribute):
+                return False
+        return self._are_same_blocks(new.blocks, old.blocks)
+
+
+def has_same_tokens(new: Attribute, old: Attribute) -> bool:
+    """Returns whether two attributes only differ in comments and layout."""
+    return new.text == old.text or _tokens(new) == _tokens(old)
+
+
+def _tokens(attribute: Attribute) -> list[tuple[str, str]]:
+    """Returns the type and text of each token. A line break separates an object's items, but a second adds nothing."""
+    line_break = ("NEWLINE", "")
+    tokens: list[tuple[str, str]] = []
+    for token in lex(attribute.text):
+        if token.type != "NEWLINE":
+            tokens.append((token.type, token.text))
+        elif tokens[-1] != line_break:
+            tokens.append(line_break)
+    return tokens
 
 
 def _top_blocks(tree: Tree) -> list[Block]:
     return [section.block for section in tree.sections if section.block]
-
-
-def _are_same_blocks(new: Sequence[Block], old: Sequence[Block]) -> bool:
-    return len(new) == len(old) and all(map(_is_same_block, new, old))
-
-
-def _is_same_block(new: Block, old: Block) -> bool:
-    if new is old:
-        return True
-    if new.type != old.type or new.labels != old.labels:
-        return False
-    # Equal text isn't enough, because the callers' values point at nodes. An edit keeps the attributes that it misses.
-    new_attributes = [attribute for _, attribute in new.attributes]
-    old_attributes = [attribute for _, attribute in old.attributes]
-    return new_attributes == old_attributes and _are_same_blocks(new.blocks, old.blocks)

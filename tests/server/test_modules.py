@@ -223,12 +223,14 @@ def test_a_comment_moves_related_locations_but_does_not_recheck_callers(editor, 
     call = 'module "m" { source = "../child" }\n'
     mistake = "locals { ids = module.m.o[*].id }\n"
     write(tmp_path, {"a/a.tf": call + mistake, "b/b.tf": call})
-    child = editor.open("child/a.tf", 'output "o" {\n  value = { a = { id = 1 } }\n}\n')
+    child = editor.open("child/a.tf", 'output "o" {\n  value = {\n    a = { id = "x" }\n  }\n}\n')
     write(tmp_path, {"b/b.tf": call + mistake})  # Not reported to the server, so only a new check finds it.
 
-    child.edit((0, 0, "# A comment\n"))
+    child.edit((0, 0, "# Above the block\n"))
+    child.replace("    a =", "    # Inside the value\n    a =")
+    child.replace("\n  }", "\n  } # After the value")
     (finding,) = editor.findings[(tmp_path / "a/a.tf").as_uri()]
     assert finding["relatedInformation"][0]["location"]["range"]["start"] == child.position(child.text.index("output"))
     assert editor.codes("b/b.tf") == []
-    child.replace("1", "2")
+    child.replace("x", "x # Not a comment")
     assert editor.codes("b/b.tf") == ["map-splat"]
