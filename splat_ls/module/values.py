@@ -38,7 +38,7 @@ def instance_value(module: Resolver, declaration: Declaration) -> Value:
     if declaration.block.type != "module":
         return resource_instance(declaration, module.schema, partial(argument_value, module, declaration))
     call = declaration.block.labels[0]
-    child = module.child(call)
+    child = module.child_for_outputs(call)
     if child is None:
         return ANY_OBJECT
     return object_value({name: output_value(child, call, name) for name in output_names(child)})

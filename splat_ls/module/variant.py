@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
+from functools import cached_property
 
 from splat_ls.module.declaration import Declaration, tfvars_address
 from splat_ls.module.resolve import Resolver
@@ -12,19 +14,23 @@ from splat_ls.syntax.items import Attribute, Block, PlacedAttribute
 from splat_ls.value.value import Value
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class CallSite:
     """A `module` block in its module."""
 
     caller: Resolver
     block: Block
 
-    def argument(self, variable: str) -> Value | None:
-        """Returns the value that the call passes for `var.name`, None if it passes none."""
-        attribute = self.block.attribute(variable.removeprefix("var."))
-        if attribute is None:
-            return None
-        return self.caller.inference(PlacedAttribute(attribute, start=0, blocks=(self.block,))).value
+    @cached_property
+    def arguments(self) -> Mapping[str, PlacedAttribute]:
+        """The arguments by the address of their variable, such as `var.name`."""
+        return {
+            f"var.{attribute.name}": PlacedAttribute(attribute, start, blocks=(self.block,))
+            for start, attribute in self.block.attributes
+        }
+
+    def value_for(self, variable: str) -> Value:
+        return self.caller.inference(self.arguments[variable]).value
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,9 +53,10 @@ class Variant:
             return variable_value(variable)
         if self.test_file:
             return overridden_value(variable)  # A test can set any variable.
+        if self.call and variable.address in self.call.arguments:
+            return given_value(variable, self.call.value_for(variable.address))
         if self.call:
-            argument = self.call.argument(variable.address)
-            return given_value(variable, argument) if argument else default_value(variable)
+            return default_value(variable)
         in_tfvars = module.declaration(tfvars_address(variable.address))
         if in_tfvars and (written := in_tfvars.expression("value")):
             return tfvars_value(variable, written)

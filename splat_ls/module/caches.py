@@ -1,0 +1,48 @@
+"""The caches of one variant of a module, and those that other variants and later versions inherit."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from collections.abc import Set as AbstractSet
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from splat_ls.module.queries import QueryCache
+from splat_ls.module.shared_calls import SharedCalls
+
+DEFAULTS: Final = "(defaults)"
+"""A dependency of each result that may differ by default. A plan reuses all other results."""
+
+
+@dataclass(frozen=True, slots=True)
+class Caches:
+    own: QueryCache
+    by_default: QueryCache
+    inputs: QueryCache = field(default_factory=QueryCache)
+    """It has a tracker of its own, so that asking about a cycle doesn't make a result depend on one."""
+    calls: SharedCalls = field(default_factory=SharedCalls)
+
+    @classmethod
+    def empty(cls) -> Caches:
+        own = QueryCache()
+        return cls(own, by_default=own.overlay(stale={DEFAULTS}))
+
+    def surviving(self, changed: AbstractSet[str]) -> Caches:
+        """Returns the caches for the next version of the module."""
+        caches = Caches.empty()
+        caches.own.entries = self.own.surviving(changed)
+        caches.by_default.entries = self.by_default.surviving(changed)
+        if not changed:
+            caches.inputs.entries = self.inputs.entries
+        return caches
+
+    def for_plan(self, cache: QueryCache) -> Caches:
+        """Returns the caches for a variant that's its own `by_default`."""
+        return Caches(own=cache, by_default=cache, inputs=self.inputs, calls=self.calls)
+
+    def for_call(self, key: Hashable, child: Caches) -> Caches:
+        return replace(self.for_plan(self.own.nested(key)), inputs=child.inputs)
+
+    def overlay(self, stale: AbstractSet[str]) -> Caches:
+        """Returns the caches for a variant in which some declarations differ."""
+        return Caches(self.own.overlay(stale), self.by_default.overlay(stale), calls=self.calls)

@@ -1,0 +1,110 @@
+"""Finds the variables that a value can depend on, by following references. Nothing is evaluated."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from functools import partial
+from typing import Protocol, TypeAlias
+
+from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.queries import QueryCache
+from splat_ls.module.resolve import Resolver, address_of, repeating_blocks, repetition_arguments, resource_of_self
+from splat_ls.module.values import output_names
+from splat_ls.syntax.items import PlacedAttribute
+from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, Variable, walk
+from splat_ls.value.scope import Names
+
+Variables: TypeAlias = frozenset[str] | None
+"""Addresses such as `var.zones`. None if the references lead into a cycle."""
+
+
+class _Module(Resolver, Protocol):
+    @property
+    def inputs(self) -> Inputs: ...
+    def child(self, name: str) -> _Module | None: ...
+    def current(self, placed: PlacedAttribute) -> PlacedAttribute: ...
+
+
+@dataclass(frozen=True, slots=True)
+class Inputs:
+    """The variables that the parts of a module read, directly or not."""
+
+    _module: _Module
+    _cache: QueryCache
+
+    def of_attribute(self, placed: PlacedAttribute) -> Variables:
+        """Includes the variables that decide the instances of the blocks around the attribute."""
+        placed = self._module.current(placed)
+        return self._cache.get((placed.attribute, placed.blocks), partial(self._of_attribute, placed))
+
+    def of_address(self, address: str) -> Variables:
+        if address.startswith("var."):
+            return frozenset({address})
+        return self._cache.get(address, partial(self._of_declaration, address))
+
+    def of_output(self, call: str, name: str) -> Variables:
+        """Only follows the arguments that the output reads, so two calls can pass each other their outputs."""
+        declaration = self._module.declaration(f"module.{call}")
+        if declaration and declaration.repetition is Repetition.SINGLE:
+            child = self._module.child(call)
+            if child and child.declaration(f"output.{name}"):
+                return self._of_arguments(declaration, read=child.inputs.of_address(f"output.{name}"))
+        return self.of_address(f"module.{call}")
+
+    def _of_attribute(self, placed: PlacedAttribute) -> Variables:
+        repetitions = repetition_arguments(self._module, repeating_blocks(placed))
+        parts = [self.of_attribute(repetition) for repetition in repetitions]
+        if placed.attribute.value:
+            parts += [self._of_reference(names) for names in set(_references(placed.attribute.value))]
+        if resource := resource_of_self(self._module, placed):
+            parts.append(self.of_address(resource.address))
+        return _union(parts)
+
+    def _of_reference(self, names: Names) -> Variables:
+        match names:
+            case "module", call, output, *_:
+                return self.of_output(call, output)
+        reference = address_of(names)
+        if reference is None:
+            return frozenset()
+        address, _ = reference
+        return self.of_address(address)
+
+    def _of_declaration(self, address: str) -> Variables:
+        declaration = self._module.declaration(address)
+        if declaration is None:
+            return frozenset()
+        parts = [self.of_attribute(placed) for placed in map(declaration.placed, declaration.arguments) if placed]
+        if declaration.block.type == "module" and (child := self._module.child(declaration.block.labels[0])):
+            read = _union(child.inputs.of_address(f"output.{name}") for name in output_names(child))
+            parts.append(self._of_arguments(declaration, read))
+        return _union(parts)
+
+    def _of_arguments(self, call: Declaration, read: Variables) -> Variables:
+        """Follows the arguments for the variables that are `read` in the called module; all, if that has a cycle."""
+        parts = []
+        for start, attribute in call.block.attributes:
+            if read is None or f"var.{attribute.name}" in read:
+                parts.append(self.of_attribute(PlacedAttribute(attribute, start, blocks=(call.block,))))
+        return _union(parts)
+
+
+def _references(expression: Expression) -> Iterator[Names]:
+    for node in walk(expression):
+        if isinstance(node, Traversal) and isinstance(node.source, Variable):
+            names = [node.source.name]
+            for step in node.steps:
+                if not isinstance(step, AttributeStep):
+                    break
+                names.append(step.name)
+            yield tuple(names)
+
+
+def _union(parts: Iterable[Variables]) -> Variables:
+    variables: set[str] = set()
+    for part in parts:
+        if part is None:
+            return None
+        variables |= part
+    return frozenset(variables)

@@ -1,0 +1,49 @@
+"""Shares results between module calls with equal arguments.
+
+Otherwise, ten modules that each call the next three times would be evaluated along 20,000 paths.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from dataclasses import fields
+from typing import Final, TypeVar, cast
+
+from splat_ls.value.value import Provenance, Value
+
+T = TypeVar("T")
+
+_FIELDS: Final = [field.name for field in fields(Value)]
+
+
+class SharedCalls:
+    """The results in all modules that one version of a module calls, directly or not."""
+
+    def __init__(self) -> None:
+        self._results: dict[Hashable, object] = {}
+        self._numbers: dict[Value, int] = {}
+        self._numbers_by_content: dict[Hashable, int] = {}
+
+    def result(self, key: Hashable, compute: Callable[[], T]) -> T:
+        if key not in self._results:
+            self._results[key] = compute()
+        return cast("T", self._results[key])
+
+    def number_of(self, value: Value) -> int:
+        """Returns the same number for values that are equal in every respect, to stand for them in a key."""
+        if value not in self._numbers:
+            content = tuple([self._content(getattr(value, name)) for name in _FIELDS])
+            self._numbers[value] = self._numbers_by_content.setdefault(content, len(self._numbers))
+        return self._numbers[value]
+
+    def _content(self, part: object) -> Hashable:
+        match part:
+            case Value():
+                return self.number_of(part)
+            case Provenance():
+                return part, id(part.node)  # Two splats with the same text have equal nodes.
+            case tuple():
+                return tuple(map(self._content, part))
+            case dict():
+                return tuple(part), tuple(map(self._content, part.values()))
+        return part
