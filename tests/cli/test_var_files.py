@@ -58,3 +58,10 @@ def test_an_invalid_file_in_the_settings_is_a_warning(splat_ls):
     splat_ls.write({"main.tf": "", "bad": "a = my secret", ".splat-ls.toml": "var-files = ['bad']"})
     ran = splat_ls("check")
     assert (ran.status, ran.err) == (0, "warning: bad: Can't parse this file. Its values may be ignored\n")
+
+
+def test_explain_warns_of_invalid_settings(splat_ls):
+    splat_ls.write({**FILES, ".splat-ls.toml": "var_files = ['env/on.tfvars']"})
+    ran = splat_ls("explain var.on")
+    assert ran.status == 0
+    assert ran.err.endswith(".splat-ls.toml:1: Unknown setting `var_files`. Did you mean `var-files`?\n")
