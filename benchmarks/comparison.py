@@ -53,8 +53,10 @@ def compare(folder: Path, limit: int | None) -> Iterator[Sequence[str]]:
 
 def _test_suite_modules() -> list[str]:
     """Returns the test suite's failing modules that need nothing but `terraform_data`."""
-    (path,) = ROOT.glob("tests/*/failing/reports.hcl")
-    texts = re.split(r"(?m)^### .*\n", path.read_text("utf-8"))[1:]
+    texts = []
+    for path in sorted(ROOT.glob("tests/rules/failing/*.hcl")):
+        if path.name != "engines.hcl":  # Those only fail in one engine.
+            texts += re.split(r"(?m)^### .*\n", path.read_text("utf-8"))[1:]
     return [text for text in texts if not re.search(r'(?m)^(resource|data|provider|action) "(?!terraform_data")', text)]
 
 

@@ -74,3 +74,34 @@ output "id" {
 }
 #- terraform.tfvars
 on = false
+
+### Either the one or the other value is expected, but both are there
+variable "secret_value" {
+  type    = string
+  default = "v"
+}
+
+variable "plain_value" {
+  type    = string
+  default = "v"
+}
+
+output "value" {
+  value = one(compact([var.secret_value, var.plain_value])) # silent: only the values can tell
+}
+
+### Nothing set means no conditions: a map or an empty list
+variable "statement" {
+  type = object({
+    conditions = optional(map(object({ test = string })))
+  })
+  default = {}
+}
+
+locals {
+  conditions = var.statement.conditions != null ? var.statement.conditions : [] # becomes var.statement.conditions != null ? var.statement.conditions : {}
+}
+
+output "tests" {
+  value = [for c in local.conditions : c.test]
+}

@@ -191,3 +191,93 @@ output "hidden_splat" {
 output "not_hidden" {
   value = [for i, terraform_data in terraform_data.node : terraform_data.id]
 }
+
+### Values that refer to each other over several steps
+locals {
+  a = local.b[*].id
+  b = concat(local.c, terraform_data.node)
+  c = [for name in local.d : { id = name }]
+  d = keys(local.e)
+  e = { x = 1, y = 2 }
+}
+
+resource "terraform_data" "node" {
+  count = length(local.d)
+  input = local.d[count.index]
+}
+
+resource "terraform_data" "each" {
+  for_each = toset(local.d)
+  input    = terraform_data.node[index(local.d, each.key)].id
+}
+
+output "third" {
+  value = local.a[3]
+}
+
+output "y" {
+  value = terraform_data.each["y"].input
+}
+
+### Workspaces and paths
+locals {
+  sizes = { default = [1, 2], prod = [3] }
+  size  = lookup(local.sizes, terraform.workspace, [1])
+  names = { for name in fileset(path.module, "*.md") : trimsuffix(name, ".md") => name }
+}
+
+resource "terraform_data" "node" {
+  count = terraform.workspace == "prod" ? 0 : length(local.size)
+}
+
+resource "terraform_data" "page" {
+  for_each = local.names
+  input    = file("${path.module}/${each.value}")
+}
+
+output "node" {
+  value = terraform.workspace == "prod" ? null : terraform_data.node[0].id
+}
+
+output "page" {
+  value = [terraform_data.page["read"].id, basename(path.cwd) == "" ? terraform_data.page["no"].id : "yes"]
+}
+
+#- read.md
+Read me.
+
+### The same name for a variable, a local value, a resource and a module
+variable "net" {
+  type    = map(object({ id = string }))
+  default = { a = { id = "v" } }
+}
+
+locals {
+  net = [{ id = "l" }]
+}
+
+resource "terraform_data" "net" {
+  count = 1
+}
+
+module "net" {
+  source   = "./net"
+  for_each = var.net
+}
+
+output "ids" {
+  value = [var.net["a"].id, local.net[0].id, terraform_data.net[0].id, module.net["a"].net[0].id]
+}
+
+output "all" {
+  value = concat(values(var.net)[*].id, local.net[*].id, terraform_data.net[*].id, flatten(values(module.net)[*].net[*].id))
+}
+
+#- net/main.tf
+resource "terraform_data" "net" {
+  count = 2
+}
+
+output "net" {
+  value = terraform_data.net
+}

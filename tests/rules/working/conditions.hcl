@@ -260,3 +260,36 @@ output "any" {
 output "negated" {
   value = !(length(var.names) > 0) ? "none" : terraform_data.node[0].id
 }
+
+### Conditions with lists of different types
+variable "names" {
+  type    = list(string)
+  default = ["a"]
+}
+
+variable "extra" {
+  type    = bool
+  default = true
+}
+
+resource "terraform_data" "node" {
+  count = 2
+}
+
+locals {
+  ids     = var.extra ? terraform_data.node[*].id : []
+  either  = var.extra ? concat(var.names, ["b"]) : var.names
+  objects = var.extra ? [{ id = "x" }] : []
+}
+
+resource "terraform_data" "either" {
+  for_each = toset(local.either)
+}
+
+output "ids" {
+  value = [local.ids[1], local.either[1], local.objects[0].id, one(local.objects[*].id)]
+}
+
+output "b" {
+  value = terraform_data.either["b"].id
+}

@@ -268,3 +268,27 @@ resource "terraform_data" "next" {
   count = 3
   input = count.index < 2 ? terraform_data.member[count.index + 1].id : terraform_data.member[0].id
 }
+
+### Resources that refer to the one before
+variable "steps" {
+  type    = list(string)
+  default = ["build", "test", "ship"]
+}
+
+resource "terraform_data" "step" {
+  for_each = { for i, step in var.steps : step => { before = i > 0 ? var.steps[i - 1] : null, after = try(var.steps[i + 1], null) } }
+  input    = each.value.before
+}
+
+resource "terraform_data" "report" {
+  for_each = terraform_data.step
+  input    = each.value.input == null ? "first" : terraform_data.step[each.value.input].id
+}
+
+output "first" {
+  value = terraform_data.report[var.steps[0]].input
+}
+
+output "last" {
+  value = terraform_data.step[element(var.steps, length(var.steps) - 1)].id
+}

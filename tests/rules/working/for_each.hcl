@@ -466,3 +466,129 @@ resource "terraform_data" "stairs" {
   for_each = { for floor in var.floors : floor.number => floor }
   input    = [terraform_data.floor[each.value.exit].id, terraform_data.floor[0].id]
 }
+
+### A set or nothing
+variable "backup" {
+  type    = object({ days = set(string) })
+  default = null
+}
+
+variable "names" {
+  type    = set(string)
+  default = null
+}
+
+resource "terraform_data" "backup" {
+  for_each = var.backup != null ? var.backup.days : toset([])
+}
+
+resource "terraform_data" "name" {
+  for_each = coalesce(var.names, toset(["default"]))
+}
+
+resource "terraform_data" "tried" {
+  for_each = try(toset(var.backup.days), toset([]))
+}
+
+output "default" {
+  value = terraform_data.name["default"].id
+}
+
+output "monday" {
+  value = try(terraform_data.backup["monday"].id, null)
+}
+
+### Resources made from a tree of folders
+variable "tree" {
+  type    = map(map(list(string)))
+  default = { eu = { dev = ["a", "b"], prod = ["c"] }, us = { dev = [] } }
+}
+
+locals {
+  accounts = merge([for region, envs in var.tree : { for env, names in envs : "${region}/${env}" => names }]...)
+  hosts = merge(flatten([
+    for region, envs in var.tree : [
+      for env, names in envs : { for name in names : "${region}-${env}-${name}" => { region = region, env = env } }
+    ]
+  ])...)
+}
+
+resource "terraform_data" "account" {
+  for_each = local.accounts
+  input    = each.value[*]
+}
+
+resource "terraform_data" "host" {
+  for_each = local.hosts
+  input    = terraform_data.account["${each.value.region}/${each.value.env}"].id
+}
+
+output "host" {
+  value = terraform_data.host["eu-dev-b"].id
+}
+
+output "account" {
+  value = terraform_data.account["us/dev"].id
+}
+
+output "in_eu" {
+  value = [for key, host in terraform_data.host : host.id if startswith(key, "eu-")]
+}
+
+### A queue for each entry that asks for one
+variable "services" {
+  type = map(object({
+    replicas = optional(number, 1)
+    queue    = optional(object({ size = optional(number, 10), readers = optional(list(string), []) }))
+  }))
+  default = {
+    web  = { replicas = 2 }
+    mail = { queue = { readers = ["web"] } }
+  }
+}
+
+locals {
+  queues  = { for name, service in var.services : name => service.queue if service.queue != null }
+  readers = merge([for name, queue in local.queues : { for reader in queue.readers : "${name}-${reader}" => { queue = name, reader = reader } }]...)
+}
+
+resource "terraform_data" "service" {
+  for_each = var.services
+  input    = { queue = try(terraform_data.queue[each.key].id, null), size = one(each.value.queue[*].size) }
+}
+
+resource "terraform_data" "queue" {
+  for_each = local.queues
+  input    = each.value.size
+}
+
+resource "terraform_data" "reader" {
+  for_each = local.readers
+  input    = [terraform_data.queue[each.value.queue].id, terraform_data.service[each.value.reader].id]
+}
+
+output "mail" {
+  value = terraform_data.queue["mail"].input
+}
+
+output "reader" {
+  value = terraform_data.reader["mail-web"].input[1]
+}
+
+output "sizes" {
+  value = flatten([for service in var.services : service.queue[*].size])
+}
+
+### Sets of objects that are empty unless somebody fills them (terraform only)
+variable "grants" {
+  type    = set(object({ who = string }))
+  default = []
+}
+
+resource "terraform_data" "grant" {
+  for_each = var.grants # expected for-each-list: fails as soon as there's a grant
+}
+
+resource "terraform_data" "named" {
+  for_each = { for grant in var.grants : grant.who => grant }
+}

@@ -289,3 +289,97 @@ output "values" {
 output "types" {
   value = [tostring(null), tobool("true"), try(tonumber("x"), 0), tolist(["a", 1])[1]]
 }
+
+### Secrets
+variable "accounts" {
+  type      = list(object({ name = string, secret = string }))
+  sensitive = true
+  default   = [{ name = "ann", secret = "x" }]
+}
+
+variable "password" {
+  type      = string
+  sensitive = true
+  default   = null
+}
+
+resource "terraform_data" "user" {
+  for_each = toset(nonsensitive(var.accounts[*].name))
+}
+
+resource "terraform_data" "counted" {
+  count = length(var.accounts)
+  input = var.accounts[count.index].secret
+}
+
+resource "terraform_data" "password" {
+  count = nonsensitive(var.password == null) ? 1 : 0
+}
+
+output "secrets" {
+  value     = var.accounts[*].secret
+  sensitive = true
+}
+
+output "ann" {
+  value = [terraform_data.user["ann"].id, terraform_data.password[0].id]
+}
+
+### Ranges of addresses
+variable "cidr" {
+  type    = string
+  default = "10.0.0.0/16"
+}
+
+locals {
+  azs     = ["a", "b", "c"]
+  private = [for i, az in local.azs : cidrsubnet(var.cidr, 4, i)]
+  public  = { for i, az in local.azs : az => cidrsubnet(var.cidr, 8, i + 48) }
+  blocks  = cidrsubnets(var.cidr, 4, 4)
+}
+
+resource "terraform_data" "private" {
+  count = length(local.private)
+  input = local.private[count.index]
+}
+
+resource "terraform_data" "public" {
+  for_each = local.public
+  input    = each.value
+}
+
+resource "terraform_data" "block" {
+  for_each = toset(local.blocks)
+}
+
+output "ids" {
+  value = [terraform_data.private[2].id, terraform_data.public["c"].id, terraform_data.block["10.0.16.0/20"].id, local.blocks[1]]
+}
+
+### Whole resources in functions and comparisons
+resource "terraform_data" "node" {
+  count = 2
+}
+
+resource "terraform_data" "zone" {
+  for_each = toset(["a"])
+}
+
+resource "terraform_data" "vpc" {
+}
+
+output "lengths" {
+  value = [length(terraform_data.node), length(terraform_data.zone), length(keys(terraform_data.zone))]
+}
+
+output "tests" {
+  value = [terraform_data.node != [], terraform_data.zone != {}, terraform_data.vpc != null, terraform_data.zone == null]
+}
+
+output "objects" {
+  value = [terraform_data.node[0], terraform_data.zone["a"], terraform_data.vpc][*].id
+}
+
+output "by_kind" {
+  value = { node = terraform_data.node, zone = terraform_data.zone, vpc = terraform_data.vpc }["node"][1].id
+}

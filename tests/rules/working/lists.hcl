@@ -419,3 +419,63 @@ output "by_loop" {
 output "firsts" {
   value = [for one in var.tree : one.children[0].name if length(one.children) > 0]
 }
+
+### Splats with more after them
+variable "hosts" {
+  type = any
+  default = [
+    { tags = { Name = "a", "dark-mode" = "on" }, nics = [{ ips = ["1", "2"] }], pair = ["x", "y"] },
+    { tags = { Name = "b", "dark-mode" = "off" }, nics = [{ ips = ["3"] }], pair = ["z", "w"] },
+  ]
+}
+
+variable "key" {
+  type    = string
+  default = "Name"
+}
+
+output "tags" {
+  value = [var.hosts[*].tags.Name, var.hosts[*].tags["Name"], var.hosts[*].tags[var.key], var.hosts[*].tags.dark-mode]
+}
+
+output "nics" {
+  value = [var.hosts[*].nics[0].ips[0], var.hosts[*].nics[*].ips[*], flatten(var.hosts[*].nics[*].ips)]
+}
+
+output "second" {
+  value = [var.hosts[*].pair[1], (var.hosts[*].pair)[1], var.hosts[*]["pair"][0]]
+}
+
+output "negative" {
+  value = -length(var.hosts[*].pair) + 1
+}
+
+### Single resources beside lists of others
+resource "terraform_data" "vpc" {
+  input = { cidrs = ["10.0.0.0/16"], tags = { a = "b" } }
+}
+
+resource "terraform_data" "peer" {
+  count = 1
+  input = terraform_data.vpc.id
+}
+
+output "cidr" {
+  value = terraform_data.vpc.input.cidrs[0]
+}
+
+output "cidrs" {
+  value = concat(terraform_data.vpc.input.cidrs, terraform_data.peer[*].input)
+}
+
+output "tag" {
+  value = terraform_data.vpc.input.tags["a"]
+}
+
+output "one" {
+  value = length(terraform_data.vpc[*]) == 1 ? terraform_data.vpc.id : null
+}
+
+output "entries" {
+  value = [for key, value in terraform_data.vpc : key if value != null]
+}

@@ -560,3 +560,35 @@ resource "terraform_data" "part" {
 output "id" {
   value = terraform_data.part.id
 }
+
+### Instances that only some callers get
+variable "pools" {
+  type    = list(object({ name = string, spot = optional(bool, false) }))
+  default = [{ name = "a" }, { name = "b", spot = true }]
+}
+
+locals {
+  spot   = [for pool in var.pools : pool if pool.spot]
+  steady = { for pool in var.pools : pool.name => pool if !pool.spot }
+}
+
+resource "terraform_data" "spot" {
+  count = length(local.spot)
+  input = local.spot[count.index].name
+}
+
+resource "terraform_data" "steady" {
+  for_each = local.steady
+}
+
+output "spot" {
+  value = terraform_data.spot[0].input
+}
+
+output "steady" {
+  value = terraform_data.steady["a"].id
+}
+
+output "ids" {
+  value = { for pool in var.pools : pool.name => pool.spot ? terraform_data.spot[index(local.spot[*].name, pool.name)].id : terraform_data.steady[pool.name].id }
+}

@@ -146,3 +146,30 @@ output "directive" {
 output "other" {
   value = "web%{if var.suffix != ""}-${var.suffix}%{endif}"
 }
+
+### Numbers that are texts and texts that are numbers
+variable "index" {
+  type    = string
+  default = "1"
+}
+
+variable "key" {
+  type    = number
+  default = 7
+}
+
+resource "terraform_data" "node" {
+  count = 2
+}
+
+resource "terraform_data" "port" {
+  for_each = { 7 = "a", "8" = "b", "09" = "c" }
+}
+
+output "nodes" {
+  value = [terraform_data.node[var.index].id, terraform_data.node["0"].id, terraform_data.node[1.0].id]
+}
+
+output "ports" {
+  value = [terraform_data.port[var.key].id, terraform_data.port["7"].id, terraform_data.port[8].id, terraform_data.port["09"].id]
+}

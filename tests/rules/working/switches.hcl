@@ -422,3 +422,117 @@ output "replica" {
 output "not_dev" {
   value = var.env != "dev" ? terraform_data.replica[*].id : null
 }
+
+### A switch around a map
+variable "enabled" {
+  type    = bool
+  default = true
+}
+
+variable "nets" {
+  type    = map(string)
+  default = { a = "10.0.0.0/24" }
+}
+
+resource "terraform_data" "net" {
+  for_each = var.enabled ? var.nets : {}
+  input    = each.value
+}
+
+resource "terraform_data" "zone" {
+  for_each = { for name, cidr in var.nets : name => cidr if var.enabled }
+}
+
+resource "terraform_data" "none" {
+  for_each = var.enabled ? {} : { x = 1 }
+}
+
+output "a" {
+  value = var.enabled ? terraform_data.net["a"].id : null
+}
+
+output "zone" {
+  value = try(terraform_data.zone["a"].id, null)
+}
+
+output "none" {
+  value = var.enabled ? null : terraform_data.none["x"].id
+}
+
+output "first" {
+  value = one([for net in terraform_data.net : net.id])
+}
+
+### Blue and green
+variable "active" {
+  type    = string
+  default = "blue"
+
+  validation {
+    condition     = contains(["blue", "green"], var.active)
+    error_message = "Blue or green."
+  }
+}
+
+resource "terraform_data" "stage" {
+  for_each = toset(["blue", "green"])
+  input    = each.key == var.active ? 100 : 0
+}
+
+locals {
+  other = one([for name in keys(terraform_data.stage) : name if name != var.active])
+}
+
+output "active" {
+  value = terraform_data.stage[var.active].id
+}
+
+output "other" {
+  value = terraform_data.stage[local.other].id
+}
+
+output "weights" {
+  value = { for name, stage in terraform_data.stage : name => stage.input }
+}
+
+### Defaults that make everything empty
+variable "users" {
+  type    = list(object({ name = string, keys = list(string) }))
+  default = []
+}
+
+variable "dns" {
+  type    = object({ zone = string, records = optional(map(string), {}) })
+  default = null
+}
+
+resource "terraform_data" "user" {
+  for_each = { for user in var.users : user.name => user }
+  input    = each.value.keys[0]
+}
+
+resource "terraform_data" "zone" {
+  count = var.dns == null ? 0 : 1
+  input = var.dns.zone
+}
+
+resource "terraform_data" "record" {
+  for_each = var.dns == null ? {} : var.dns.records
+  input    = "${each.key}.${terraform_data.zone[0].input}"
+}
+
+output "users" {
+  value = values(terraform_data.user)[*].id
+}
+
+output "keys" {
+  value = flatten(var.users[*].keys)
+}
+
+output "zone" {
+  value = one(terraform_data.zone[*].id)
+}
+
+output "records" {
+  value = [for record in terraform_data.record : record.input]
+}
