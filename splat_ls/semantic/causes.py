@@ -5,12 +5,13 @@ A suspect is only the cause if replacing it makes the failure go away.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
 from itertools import chain, islice
 from typing import Final
 
+from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
 from splat_ls.semantic.brackets import list_items, nests_by_mistake
@@ -115,13 +116,22 @@ def _in_called_module(site: ErrorSite) -> Cause | None:
     if provenance is None or not provenance.calls:
         return None
     found = defining_attribute(site.attribute.module, provenance)
-    if found is None:
-        return None
+    if found is None or not _are_local(site.attribute.module, provenance.calls):
+        return None  # An installed module has no findings, so its caller needs one.
     module, _, placed = found
     splat = AttributeContext(module, placed).context_of(provenance.node)
     if splat.is_alone_in_brackets:
         return _reported_mistake(splat.outer.parent)
     return _reported_mistake(splat)
+
+
+def _are_local(module: Module | None, calls: Sequence[str]) -> bool:
+    """Returns whether a chain of calls stays within the user's own code."""
+    if module is None or not calls:
+        return module is not None
+    first, *rest = calls
+    is_local = any(call.name == first and local_path(call.source) for call in module.sources.index.calls())
+    return is_local and _are_local(module.child(first), rest)
 
 
 def _swapped_variables(source: Context) -> Cause | None:

@@ -1,9 +1,14 @@
 """One cause gives one finding, and its fix repairs all uses. Two causes give two findings."""
 
-import pytest
+import json
 
+import pytest
+from click.testing import CliRunner
+
+from splat_ls.cli.app import cli
 from splat_ls.text.span import apply_edits
 from tests.rules.support import files_of, findings_of
+from tests.support.terraform import write
 
 MODULE = """
 variable "teams" { type = map(list(string)) }
@@ -91,3 +96,14 @@ def test_two_causes(value, codes):
 def test_one_wrong_variable_is_no_swap():
     ((_, finding),) = findings_of({"main.tf": MODULE + "locals { a = [for k, v in var.sites : [k.name, v.size]] }\n"})
     assert finding.replacement == "v.name"
+
+
+def test_cause_in_an_installed_module(tmp_path):
+    record = {"Key": "c", "Source": "acme/c/aws", "Dir": ".terraform/modules/c"}
+    files = {
+        "main.tf": 'module "c" { source = "acme/c/aws" }\nlocals { a = join(",", module.c.names) }\n',
+        ".terraform/modules/modules.json": json.dumps({"Modules": [record]}),
+        ".terraform/modules/c/main.tf": MODULE + 'output "names" { value = [var.hosts[*].name] }\n',
+    }
+    write(tmp_path, files)
+    assert "flatten(module.c.names)" in CliRunner().invoke(cli, ["check", str(tmp_path)]).stdout
