@@ -66,6 +66,17 @@ def test_an_argument_with_a_finding_gets_no_second_one(argument):
     assert reported(files_with('locals { a = join(",", var.subnet) }', argument)) is None
 
 
+def test_a_failure_at_the_end_of_millions_of_call_paths():
+    def calls(source):
+        return "".join(f'module "{name}" {{\nsource = "{source}"\nsubnet = var.subnet\n}}\n' for name in "abc")
+
+    files = files_with(calls("../m1"))
+    for level in range(1, 15):
+        files[f"m{level}/main.tf"] = 'variable "subnet" {}\n' + calls(f"../m{level + 1}")
+    files["m15/main.tf"] = 'variable "subnet" {}\nlocals { a = "id-${var.subnet}" }\n'
+    assert reported(files).endswith(f"module.a.local.a` fail: {IN_STRING}")
+
+
 @pytest.mark.engine
 def test_exactly_the_reported_calls_fail(tmp_path):
     children = {f"case{number}": child for number, child in enumerate(CHILDREN)}

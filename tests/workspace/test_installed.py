@@ -124,7 +124,9 @@ def test_another_data_folder(tmp_path, monkeypatch):
 )
 def test_a_damaged_manifest_is_named_once(tmp_path, text, reason):
     write(tmp_path, {"main.tf": MISTAKE + call(), "b.tf": "", "app/main.tf": call(), MANIFEST: text})
-    assert check(tmp_path).count(f"modules.json: {reason}") == 1
+    [line] = [line for line in check(tmp_path).splitlines() if "modules.json" in line]
+    assert line.startswith("warning: ")
+    assert reason in line
 
 
 def test_a_new_init_is_noticed(tmp_path):
