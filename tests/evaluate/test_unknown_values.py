@@ -171,3 +171,7 @@ def test_a_bare_list_keeps_its_elements():
 
 def passed(argument, type_):
     return conformed(evaluated(argument, SCOPE), parse_expression(type_), constraint(type_), new_state())
+
+
+def test_coalesce_may_skip_a_collection_that_may_not_convert():
+    assert evaluated("coalesce([{}, { a = var.any, b = [1] }], [])", SCOPE).length is None
