@@ -45,7 +45,7 @@ def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
 
 def null_fixes(first: NullUse) -> Iterator[Candidate]:
     """Yields the fix that takes an empty collection for null, in all uses that fail."""
-    later = [use for use in uses_of_same_null(first) if use.context.node is not first.context.node]
+    later = [use for use in uses_of_same_null(first) if use.context.identity != first.context.identity]
     yield CauseFix([(use.context, _with_coalesce(use)) for use in (first, *later)])
 
 
@@ -96,7 +96,7 @@ def _if_instance_exists(reference: BlockReference) -> Fix | None:
 
 def _with_coalesce(use: NullUse) -> Fix | None:
     context = use.context
-    if use.collection is context.node:
+    if not use.is_splat:
         empty = "{}" if context.value().is_map else "[]"
         return replace_node(context, f"coalesce({context.text}, {empty})")
 

@@ -10,7 +10,7 @@ from splat_ls.semantic.context import Context, plain_splat
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block, likely_keys, own_keys
 from splat_ls.semantic.references import canonical, whole_block
-from splat_ls.syntax.nodes import Expression, For, Tuple
+from splat_ls.syntax.nodes import Expression, For, Interpolation, Tuple, children
 
 
 def own_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
@@ -18,7 +18,11 @@ def own_element(context: Context, collection: Expression, steps: str) -> Iterato
     module = context.module
     for iteration in iterations(context):
         is_looped_over = canonical(module, iteration.source.node) == canonical(module, collection)
-        if is_looped_over and not whole_block(context, collection):
+        if (
+            is_looped_over
+            and not whole_block(context, collection)
+            and not is_in_same_string(context, iteration.element_code)
+        ):
             yield replace_node(context, iteration.element_code + steps)
     for key in own_keys(context, collection):
         yield replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}")
@@ -31,6 +35,14 @@ def likely_element(context: Context, collection: Expression, steps: str) -> Iter
         yield replace_node(context, f"{code}[0]{steps}")
     for key in likely_keys(context, collection):
         yield manual(replace_node(context, f"{code}[{key}]{steps}"))
+
+
+def is_in_same_string(context: Context, code: str) -> bool:
+    """Returns whether the string around a node already has some code, as `"${zone} of ${var.zones}"` has `zone`."""
+    if not context.is_in_string:
+        return False
+    parts = children(context.outer.parent.node)
+    return any(isinstance(part, Interpolation) and context.one_line_of(part.expression) == code for part in parts)
 
 
 def first_element(context: Context, collection: Expression, steps: str) -> Fix | None:

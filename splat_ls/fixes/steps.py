@@ -8,6 +8,7 @@ from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
+from splat_ls.semantic.instance_keys import is_nested_block
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.semantic.typos import attribute_names, similar_attribute
@@ -60,7 +61,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
     if site.splat:
-        if site.failure.actual.each.has_schema:
+        if is_nested_block(context, collection):
             yield replace_node(context, f"{code}[0]{steps}")  # `x[*].root_block_device.volume_id`
         yield replace_node(context, every)
         yield replace_node(context, f"flatten({every})")

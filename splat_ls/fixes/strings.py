@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from splat_ls.fixes.fix import Fix, guess
+from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.replace import replace_node
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
@@ -23,6 +23,8 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
     joined = replace_node(context, f'join(", ", {code})')
     if _is_part_of_word(context) or isinstance(parent.consumer, Tuple):
         yield guess(joined, "one string for all")
+    elif context.source_text[context.outer.node.start - 1] in ":-_":
+        yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
     else:
         yield joined
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")

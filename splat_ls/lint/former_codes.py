@@ -11,6 +11,7 @@ from typing import Final
 from splat_ls.lint.rule import Violation
 from splat_ls.semantic.context import Splat
 from splat_ls.semantic.definitions import through_locals
+from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import has_splat
@@ -37,3 +38,20 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
             yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
         case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
             yield "map-splat"  # `merge(module.site.*...)`
+
+
+def overlapping_codes(violation: Violation) -> Iterator[str]:
+    """Yields the other rules that report the same failure if inference knows a little less, or a little more.
+
+    Any release can move a finding between them. That counts for comments and baselines, which name a line. But turning
+    `fails-by-default` off mustn't hide every failure.
+    """
+    attribute = violation.context.attribute
+    sites = [ErrorSite(attribute, failure) for failure in violation.explains]
+    if isinstance(violation.subject, ErrorSite):
+        sites = [violation.subject]
+    for site in sites:
+        if (by_default := site.recurs_in(attribute.by_default)) and by_default.is_certain:
+            yield "fails-by-default"
+        if (reference := block_reference(site.context)) and reference.key is site.step:
+            yield "wrong-instance-key"

@@ -21,13 +21,13 @@ from splat_ls.semantic.definitions import binding_iteration, upstream
 from splat_ls.semantic.key_problems import key_problem
 from splat_ls.semantic.map_splats import MapUse, map_use
 from splat_ls.semantic.messages import as_code
-from splat_ls.semantic.readers import affected_attributes
+from splat_ls.semantic.readers import affected_attributes, direct_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors
-from splat_ls.splat.from_for import mentions
+from splat_ls.splat.from_for import COUNTERS, mentions
 from splat_ls.splat.text import tokens_with_trivia
-from splat_ls.syntax.nodes import Conditional, For, Object, Traversal, Tuple, Variable
+from splat_ls.syntax.nodes import Conditional, For, IndexStep, Object, Traversal, Tuple, Variable
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -81,10 +81,10 @@ def is_first_failure(site: ErrorSite, cause: Cause, module: Module) -> bool:
     for placed in chain([origin.placed], affected_attributes(origin)):
         attribute = AttributeContext(module, placed)
         for other in (*type_errors(attribute), *default_errors(attribute)):
-            if other.failure.operand is site.failure.operand:
+            if other.failure.operand is site.failure.operand and attribute.identity == site.attribute.identity:
                 return True
             other_cause = cause_of(other, attribute)
-            if other_cause and other_cause.context.node is cause.context.node:
+            if other_cause and other_cause.context.identity == cause.context.identity:
                 return False
     return True  # The failure is in a test file.
 
@@ -139,6 +139,8 @@ def _swapped_variables(source: Context) -> Cause | None:
     loop = source.consuming_loop
     if loop is None or loop.key_name is None:
         return None
+    if loop.key_name in ("k", "key", *COUNTERS):
+        return None  # In `{ for k, v in x : k.name => v }`, it's `k.name` that's wrong.
     whole = source.outer.parent
     key_fails = False
     for site in error_sites(source.attribute):
@@ -191,16 +193,27 @@ def _one_object(context: Context) -> Cause | None:
 def _nested_lists(context: Context) -> Cause | None:
     """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
     match context.node:
-        case For(braces=False):
-            is_nested = context.value().each.is_sequence
+        case For(braces=False) if context.value().each.is_sequence:
+            repair = f"flatten({context.text})"
         case Tuple(items=(Traversal() as item,)) if list_items(context):
-            return Cause(CauseKind.NESTED_LISTS, context, context.placed.text_of(item))  # `[var.ids]`
-        case Tuple():
-            # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
-            is_nested = any(not isinstance(item.node, Tuple) for item in list_items(context))
+            repair = context.placed.text_of(item)
+        # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
+        case Tuple() if any(not isinstance(item.node, Tuple) for item in list_items(context)):
+            repair = f"flatten({context.text})"
         case _:
             return None
-    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})") if is_nested else None
+    if _picks_inner_list(context):
+        return None
+    return Cause(CauseKind.NESTED_LISTS, context, repair)
+
+
+def _picks_inner_list(lists: Context) -> bool:
+    """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
+    for use in direct_uses(lists):
+        node = use.unwrapped.node
+        if isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep) and not use.value().error:
+            return True
+    return False
 
 
 def _loop_over_lists(context: Context) -> Cause | None:

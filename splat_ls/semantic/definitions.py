@@ -81,9 +81,9 @@ def upstream(context: Context) -> Iterator[Context]:
     waiting = [context]
     seen = set()
     for current in waiting:
-        if id(current.node) in seen:
+        if current.identity in seen:
             continue
-        seen.add(id(current.node))
+        seen.add(current.identity)
         if isinstance(current.node, Expression):
             yield current
         waiting += [current.inside(child) for child in children(current.node)]

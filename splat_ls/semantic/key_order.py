@@ -9,9 +9,10 @@ from splat_ls.functions.sequences import ARRAYS
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
+from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.definitions import argument_context, through_locals
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers
 from splat_ls.semantic.references import exact_address
 from splat_ls.splat.from_for import mentions, steps_from
 from splat_ls.splat.text import before_splat, one_line
@@ -25,13 +26,14 @@ from splat_ls.syntax.nodes import (
     Object,
     Traversal,
     Variable,
+    children,
     key_name,
     unwrap,
 )
 from splat_ls.value.type import Kind
 
 _UNORDERED: Final = frozenset({"alltrue", "anytrue", "contains", "length", "max", "min", "one", "sort", "sum", "toset"})
-_BY_POSITION: Final = frozenset({"chunklist", "element", "index", "matchkeys", "slice"})
+_BY_POSITION: Final = frozenset({"chunklist", "coalesce", "element", "index", "matchkeys", "slice"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,6 +86,9 @@ def key_list(module: Module, block: Declaration) -> KeyList | None:
     if isinstance(context.node, Conditional) and context.value(context.node.no).length == 0:
         switch = context.one_line_of(context.node.condition)
         context = through_locals(context.inside(context.node.yes))
+    elif isinstance(context.node, Conditional) and context.value(context.node.yes).length == 0:
+        switch = f"!({context.one_line_of(context.node.condition)})"
+        context = through_locals(context.inside(context.node.no))
 
     match context.node:
         case Call(name="toset", arguments=(source,)):
@@ -132,36 +137,50 @@ def shows_order(context: Context) -> bool:
 
 
 def _keeps_order(use: Context) -> bool:
-    if _is_indexed_local(use):
+    if _is_indexed(use):
         return False
     match use.consumer:
         case For(braces=False, key_name=None):
             return True  # `[for id in ids : upper(id)]`
         case Traversal(steps=(FullSplatStep(), *_)):
             return True  # `values(x)[*].id`
+        case Call(name="join" | "split"):
+            return True  # Terraform 0.11 passed lists as strings.
+        case Call(name="formatlist"):
+            return not _is_paired(use)
+        case Call(name="coalesce", expand=True):
+            return False
     return is_kept_by_consumer(use)
 
 
-def _is_indexed_local(use: Context) -> bool:
-    """Returns whether a node is like `local.ids[0]`."""
+def _is_indexed(use: Context) -> bool:
+    """Returns whether a node is like `local.ids[0]` or `var.ids[0]`."""
     match use.unwrapped.node:
-        case Traversal(source=Variable(name="local"), steps=steps):
+        case Traversal(source=Variable(name="local" | "var"), steps=steps):
             return any(isinstance(step, IndexStep | LegacyIndexStep) for step in steps)
     return False
 
 
 def _takes_position(use: Context, start: Context) -> bool:
-    if use.attribute is not start.attribute and _is_indexed_local(use):
+    if use.attribute is not start.attribute and _is_indexed(use):
         return True
     if loop := use.consuming_loop:
         return loop.key_name is not None  # `{ for i, id in ids : var.zones[i] => id }`
     match use.consumer:
-        case Call(name="zipmap" | "formatlist", arguments=arguments):
-            others = [use.parent.inside(argument) for argument in arguments if argument is not use.node]
-            return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
+        case Call(name="zipmap" | "formatlist"):
+            return _is_paired(use)
         case Call(name=name):
             return name in _BY_POSITION
+        case None if child := use.module.child(called_name(use.placed) or ""):
+            inner = readers(child, f"var.{use.placed.attribute.name}")
+            return any(_is_indexed(reader) or is_used_by_position(reader) for reader in inner)
     return isinstance(use.consumer, Traversal)
+
+
+def _is_paired(use: Context) -> bool:
+    """Returns whether a call has another list as an argument, whose order may differ."""
+    others = [use.parent.inside(argument) for argument in children(use.parent.node) if argument is not use.node]
+    return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
 
 
 def _is_sorted_by_key(context: Context) -> bool:

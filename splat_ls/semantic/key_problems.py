@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Final
 
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.definitions import upstream
+from splat_ls.semantic.definitions import through_locals, upstream
 from splat_ls.semantic.key_order import key_list, key_source
 from splat_ls.semantic.references import BlockReference, exact_address, number_of
 from splat_ls.semantic.typos import attribute_names
@@ -20,6 +22,7 @@ from splat_ls.syntax.nodes import (
     FullSplatStep,
     IndexStep,
     LegacySplatStep,
+    Number,
     Object,
     Traversal,
     Variable,
@@ -29,6 +32,10 @@ from splat_ls.syntax.nodes import (
 from splat_ls.text.markup import code_span
 from splat_ls.value.equality import quoted
 from splat_ls.value.type import Kind
+
+_NEEDS_KEY: Final = "uses `for_each`, so it needs a key"
+_MAX_POSITION: Final = 9
+"""`x[443]` is a key that some caller passes. Nobody writes such a position."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,15 +91,14 @@ def _for_each_problem(reference: BlockReference) -> KeyProblem | None:
     module = reference.context.module
     keys = module.instances(reference.block).names
     name = step_name(reference.key)
-    needs_key = "uses `for_each`, so it needs a key"
 
     if isinstance(reference.key, AttributeStep):
         if _is_validated(reference):
-            return KeyProblem(needs_key, is_static=True)
+            return KeyProblem(_NEEDS_KEY, is_static=True)
         # `module.site.eu` is the instance "eu", but `module.site.id` means an output.
         instance = module.value(reference.block.address).each
         if name in attribute_names(instance) and name not in (keys or ()):
-            return KeyProblem(needs_key)
+            return KeyProblem(_NEEDS_KEY)
         return None
 
     if name and keys is not None and name not in keys and not reference.context.enclosing_try:
@@ -100,17 +106,28 @@ def _for_each_problem(reference: BlockReference) -> KeyProblem | None:
     if name == "*" and not _may_have_key(reference, "*"):
         return KeyProblem('takes `"*"` as a key, not as a wildcard', is_certain=False)
 
-    if not reference.is_numeric or (keys is None and _has_numeric_keys(reference)):
-        return None
-    number = number_of(reference.key)
-    if number is not None:
-        if _may_have_key(reference, str(number)):
-            return None
-        return KeyProblem(f"uses `for_each`, so it has no `[{number}]`", is_certain=keys is not None)
-    default_keys = module.by_default.instances(reference.block).names or ()
-    if _is_position(reference) and not any(key.isdecimal() for key in default_keys):
-        return KeyProblem(needs_key, is_certain=keys is not None)
+    if reference.is_numeric:
+        return _number_problem(reference, keys)
     return None
+
+
+def _number_problem(reference: BlockReference, keys: Sequence[str] | None) -> KeyProblem | None:
+    """Tells a position that's left over from `count` from a number that's meant as a key, such as a port."""
+    number = number_of(reference.key)
+    text = _NEEDS_KEY if number is None else f"uses `for_each`, so it has no `[{number}]`"
+    if keys is not None:
+        if number is not None:
+            return None if str(number) in keys else KeyProblem(text)
+        has_only_words = keys and not any(key.isdecimal() for key in keys)
+        return KeyProblem(text) if has_only_words else None
+
+    if _has_numeric_keys(reference):
+        return None
+    if number is None:
+        is_position = _is_position(reference)
+    else:
+        is_position = number <= _MAX_POSITION and not _may_have_key(reference, str(number))
+    return KeyProblem(text, is_certain=False) if is_position else None
 
 
 def _as_key(name: str) -> str:
@@ -138,11 +155,19 @@ def _is_position(reference: BlockReference) -> bool:
         return True
     if key_list(index.module, reference.block) is None:
         return False
-    positions = {loop.key_name for loop in index.enclosing_loops} | {"count"}
+    index = through_locals(index)
+    if isinstance(index.node, Number):
+        return True  # `x[local.first]`
+    positions = {"count"}
+    for loop in index.enclosing_loops:
+        if isinstance(loop.source, Call) and loop.source.name == "range":
+            positions.add(loop.value_name)
+        if loop.key_name:
+            positions.add(loop.key_name)
     for node in walk(index.node):
         if isinstance(node, Variable) and node.name in positions:
             return True  # `[for i, zone in var.zones : x[i].id]`
-        if isinstance(node, Call) and node.name == "length":
+        if isinstance(node, Call) and node.name in ("index", "length"):
             return True  # `x[length(x) - 1]`
     return False
 
@@ -150,6 +175,8 @@ def _is_position(reference: BlockReference) -> bool:
 def _has_numeric_keys(reference: BlockReference) -> bool:
     """Returns whether the keys of a block may be made of numbers, or are used as numbers."""
     module = reference.context.module
+    if any(key.isdecimal() for key in module.by_default.instances(reference.block).names or ()):
+        return True
     source = key_source(module, reference.block)
     if source and _builds_numeric_keys(source):
         return True

@@ -54,6 +54,10 @@ class NullUse:
     context: Context
     collection: Expression
 
+    @property
+    def is_splat(self) -> bool:
+        return self.collection is not self.context.node
+
 
 def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
     """Yields the uses in a module that fail because of the same default as this one, in a fixed order."""
@@ -70,11 +74,6 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
         for other in _null_uses(AttributeContext(module, placed)):
             if resolved_path(module, other.collection) == path:
                 yield other
-
-
-def is_later_use(use: NullUse) -> bool:
-    """Returns whether the same null makes an earlier use fail."""
-    return next(uses_of_same_null(use), use).context.node is not use.context.node
 
 
 def _null_uses(attribute: AttributeContext) -> Iterator[NullUse]:

@@ -17,6 +17,7 @@ resource "aws_vpc" "site" { for_each = var.sites }
 resource "aws_vpc" "named" { for_each = toset(var.names) }
 resource "other_thing" "site" { for_each = var.sites }
 resource "aws_eks_cluster" "main" {}
+data "aws_route_table" "main" {}
 """
 
 
@@ -53,6 +54,10 @@ def disks(for_each, line):
         ),
         (local("var.on ? aws_subnet.b[0].id : aws_eip.off[*].id"), "aws_eip.off[0].id"),
         (local("[for name in var.names : aws_vpc.named.id]"), "aws_vpc.named[name].id"),
+        (local("[for i in range(2) : aws_vpc.named[i].id]"), "aws_vpc.named[var.names[i]].id"),
+        (local('aws_vpc.named[index(var.names, "a")].id'), 'aws_vpc.named[var.names[index(var.names, "a")]].id'),
+        (local('[for name in var.names : "${name} of ${var.names}"]'), 'join(", ", var.names)'),
+        (local("data.aws_route_table.main.routes.cidr_block"), "data.aws_route_table.main.routes[*].cidr_block"),
         (local("aws_vpc.named[*].id"), "values(aws_vpc.named)[*].id"),
         (local("element(aws_vpc.named, 0)"), "[for k in var.names : aws_vpc.named[k]]"),
         (instance("count = aws_subnet.a[*].id"), "length(aws_subnet.a[*].id)"),
@@ -85,6 +90,12 @@ def test_applied(code, advice):
             "aws_vpc.named[each.value.net].id",
         ),
         (instance("ami = [for o in var.hosts : o.name if o.up]"), "one([for o in var.hosts : o.name if o.up])"),
+        (local('contains(var.sites, "a")'), "keys(var.sites)"),
+        (local('"web-${var.names}"'), 'join(", ", var.names)'),
+        (local('formatlist("n-%s", aws_vpc.site[*].id)[0]'), "values(aws_vpc.site)[*].id"),
+        (local('split(",", join(",", aws_vpc.site[*].id))[0]'), "values(aws_vpc.site)[*].id"),
+        (local("coalesce(aws_vpc.site[*].id...)"), "values(aws_vpc.site)[*].id"),
+        (instance("count = 3", "security_groups = [aws_subnet.b.id]"), "aws_subnet.b[count.index].id"),
         (local("aws_subnet.a[*].id > 0"), "length(aws_subnet.a[*].id)"),
         (local("element(aws_vpc.site[*].id, 0)"), "values(aws_vpc.site)[*].id"),
         (local("toset(aws_subnet.a[*].id)[0]"), "tolist(toset(aws_subnet.a[*].id))[0]"),

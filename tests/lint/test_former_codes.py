@@ -42,3 +42,15 @@ def test_hidden_stays_hidden(tmp_path, line, former, current):
     for severity in ("off", "hint"):
         (tmp_path / ".splat-ls.toml").write_text(f'rules.{former} = "{severity}"\n')
         assert codes() == []
+
+
+def test_better_inference_brings_no_finding_back(tmp_path):
+    text = """variable "sites" {
+      type    = map(object({ name = string }))
+      default = { a = { name = "a" } }
+    }
+    locals { names = [for site in var.sites : merge(site, {}).nmae] } %s
+    """
+    for comment, status in (("", 1), ("# splat-ls: ignore[fails-by-default]", 0)):
+        (tmp_path / "main.tf").write_text(text % comment)
+        assert CliRunner().invoke(cli, ["check", "--ignore=fails-by-default", str(tmp_path)]).exit_code == status

@@ -107,3 +107,27 @@ def test_cause_in_an_installed_module(tmp_path):
     }
     write(tmp_path, files)
     assert "flatten(module.c.names)" in CliRunner().invoke(cli, ["check", str(tmp_path)]).stdout
+
+
+def test_identical_readers():
+    assert len(findings_of({"main.tf": MODULE + PAIRS + MEMBERS + MEMBERS.replace('"member"', '"twin"')})) == 1
+
+
+def test_a_variable_named_key_is_the_key():
+    ((_, finding),) = findings_of({"main.tf": MODULE + "locals { a = { for k, v in var.sites : k.name => v } }\n"})
+    assert finding.replacement == "v.name"
+
+
+def test_lists_that_are_nested_on_purpose():
+    text = MODULE + "locals { users = [for team in var.teams : team] }\n"
+    ((_, finding),) = findings_of({"main.tf": text + 'output "a" { value = "users ${local.users[0]}" }\n'})
+    assert finding.replacement == 'join(", ", local.users[0])'
+    ((_, finding),) = findings_of({"main.tf": text + 'locals { a = [length(local.users), join("", local.users)] }\n'})
+    assert finding.best_fix is None
+
+
+def test_a_rule_that_is_off_hides_no_other_use(tmp_path):
+    write(tmp_path, {"main.tf": MODULE + "locals { a = length(var.nics) }\nlocals { b = var.nics[*].ip }\n"})
+    assert (
+        "nullable-list-splat" in CliRunner().invoke(cli, ["check", "--ignore=fails-by-default", str(tmp_path)]).stdout
+    )

@@ -85,3 +85,10 @@ run "apply" {
     error_message = "The keys are exported."
   }
 }
+
+### A local that may get another form
+locals {
+  setting = "a"
+  is_map  = can(keys(local.setting))
+  text    = try(join(",", local.setting), local.setting)
+}

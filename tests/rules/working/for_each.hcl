@@ -592,3 +592,12 @@ resource "terraform_data" "grant" {
 resource "terraform_data" "named" {
   for_each = { for grant in var.grants : grant.who => grant }
 }
+
+### A port that some caller adds
+variable "ports" { default = ["80"] }
+variable "more" { default = [] }
+resource "terraform_data" "port" { for_each = toset(var.ports) }
+resource "terraform_data" "more" { for_each = toset(var.more) }
+output "ids" {
+  value = [try(terraform_data.port[7].id, null), try(terraform_data.more[443].id, null)]
+}
