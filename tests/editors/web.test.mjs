@@ -106,6 +106,18 @@ test("a long type has an attribute on each line", async () => {
   assert.match(await shown.innerText(), /^list\(object\(\{\n {2}availability_zone = string\n/);
 });
 
+test("the panel survives an answer about a line that's gone", async () => {
+  await editorOf(page).fill("\n\nvar.old[*].id");
+  await page.locator("#here", { hasText: "var.old" }).waitFor();
+  await editorOf(page).evaluate((editor) => {
+    // The first key asks for a hover, and the others delete the text before the answer can arrive.
+    for (const key of [{ key: "ArrowLeft" }, { key: "a", ctrlKey: true }, { key: "Backspace" }]) {
+      editor.dispatchEvent(new KeyboardEvent("keydown", key));
+    }
+  });
+  await page.locator("#here", { hasText: "Move the cursor to a splat" }).waitFor();
+});
+
 test("an attribute without a block is checked and fixed", async () => {
   await editorOf(page).fill("subnet_ids = aws_subnet.private.*.id");
   await page.getByRole("button", { name: "aws_subnet.private[*].id" }).click();

@@ -85,6 +85,7 @@ interface Meaning {
 
 async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   const plugin = LSPPlugin.get(view)!;
+  const { doc } = view.state; // By the time of the answer, the text may no longer have its lines.
   const params = { textDocument: { uri: plugin.uri }, position: plugin.toPosition(offset) };
   const hover = await plugin.client.request<object, Hover | null>("textDocument/hover", params);
   if (!hover) {
@@ -98,7 +99,7 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
     return found ? [{ label: found.label!, text: found.line ?? found.lines! }] : [];
   });
   const { start, end } = hover.range!;
-  return { range: { from: plugin.fromPosition(start), to: plugin.fromPosition(end) }, sentence, code, results };
+  return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, code, results };
 }
 
 function askActions(view: EditorView, offset: number): Promise<CodeAction[]> {
