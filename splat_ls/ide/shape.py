@@ -8,7 +8,7 @@ from typing import Final
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.syntax.nodes import Call, For, unwrap
 from splat_ls.value.outline import Outline, in_call
-from splat_ls.value.shown import type_outline, value_outline
+from splat_ls.value.shown import Detail, may_show, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
 
@@ -37,8 +37,9 @@ def shape_of(context: Context) -> Shape:
 
 
 def type_of(context: Context) -> Outline:
+    """Returns the type of a node. That of a secret is always redacted as a whole."""
     value = context.value()
-    if _builds_map(context):
+    if _builds_map(context) and may_show(value, Detail.TYPE):
         return in_call("map", type_outline(value.each))
     return type_outline(value)
 
