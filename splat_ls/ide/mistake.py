@@ -15,6 +15,7 @@ from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.messages import as_code, describe
+from splat_ls.semantic.null_defaults import may_splat_null
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
@@ -66,6 +67,9 @@ def find_mistake(context: Context) -> Mistake | None:
 
 def find_caveat(context: Context) -> str | None:
     """Returns the sentence that says with which inputs a splat fails."""
+    for splat in splats(context):
+        if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
+            return f"Fails when {as_code(splat.source_text)} is null"
     spans = [splat.span for splat in splats(context)]
     if not spans:
         return None

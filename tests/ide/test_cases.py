@@ -31,7 +31,8 @@ def main_file(case: dict[str, Any]) -> str:
 
 
 def opened(case: dict[str, Any], path: str) -> tuple[Tree, Module, tuple[Finding, ...]]:
-    module, tree = module_of(case["files"]), Tree.of(case["files"][path])
+    module = module_of(case["files"])
+    tree = module.files.get(path) or Tree.of(case["files"][path])  # A test file isn't part of the module.
     return tree, module, check_once(tree, module, Settings(), RULES)
 
 

@@ -7,7 +7,6 @@ import re
 import pytest
 
 from splat_ls.ide.hover import hover
-from splat_ls.syntax.tree import Tree
 from tests.module.support import module_of
 from tests.server.editor import Editor
 
@@ -63,6 +62,7 @@ locals {
   holes = [{ id = "a" }, { name = "b" }]
   ports = { web = { port = 80 }, tls = { port = 443 } }
   null_ = null
+  first_use = var.disks[*].size
 }
 """
 SENTENCES = """
@@ -216,7 +216,8 @@ LINES = [re.split(r"\s+# ", line) for line in SENTENCES.splitlines() if line]
 
 def explained(expression, at):
     text = f'{DECLARATIONS}\noutput "x" {{\n  value = {expression}\n}}\n'
-    found = hover(Tree.of(text), module_of(text), text.rindex(expression) + at)
+    module = module_of(text)
+    found = hover(module.files["main.tf"], module, text.rindex(expression) + at)
     return found and found.explanation
 
 
