@@ -211,7 +211,7 @@ def _picks_inner_list(lists: Context) -> bool:
     """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
     for use in direct_uses(lists):
         node = use.unwrapped.node
-        if isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep) and not use.value().error:
+        if isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep) and not use.unwrapped.value().error:
             return True
     return False
 

@@ -121,6 +121,9 @@ def _number_problem(reference: BlockReference, keys: Sequence[str] | None) -> Ke
         has_only_words = keys and not any(key.isdecimal() for key in keys)
         return KeyProblem(text) if has_only_words else None
 
+    failures = reference.context.attribute.by_default.inference.failures
+    if any(failure.operand is reference.key and failure.is_certain and failure.actual.length for failure in failures):
+        return KeyProblem(text, is_certain=False)  # `x[80]`, and the default only has "443".
     if _has_numeric_keys(reference):
         return None
     if number is None:
