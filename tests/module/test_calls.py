@@ -102,3 +102,11 @@ def test_a_splat_that_passes_through_a_module_is_not_located_there():
     caller = "locals { ids = [{ id = 1 }][*].id }\n" + call("p", "a = local.ids")
     module = module_of({"main.tf": caller, "m/main.tf": ECHO + "locals { ids = [] }\n"})
     assert locate(module, module.by_default.single_output("p", "a").provenance) is None
+
+
+def test_an_inner_call_with_unknown_keys_keeps_its_general_outputs():
+    factory = call("n", 'for_each = yamldecode(file("all.yaml"))', "a = 1") + 'output "o" { value = module.n["k"] }\n'
+    module = module_of({"main.tf": call("p"), "m/main.tf": factory, "m/m/main.tf": ECHO})
+    instance = module.by_default.single_output("p", "o")
+    assert instance.member("fixed").data == 7
+    assert not instance.member("a").is_wholly_known
