@@ -91,6 +91,8 @@ SCOPE = Scope(lookup)
         ("distinct([for d in var.disks : merge(d, { a = 1 })])[0].nmae", "Unsupported attribute"),
         ("local.stages[var.env].n", "number"),
         ("local.stages[var.env].m", "Unsupported attribute"),
+        ("merge(var.disks[0], { a = 1 })[0]", "Invalid index"),
+        ('[var.ids, keys(var.nets)][var.any]["a"]', "Invalid index"),
         ("provider::x::y(1)", "unknown"),
         ("local.wrong", "Unsupported attribute"),
         ("undeclared.x", "unknown"),
