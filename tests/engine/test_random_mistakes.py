@@ -1,8 +1,8 @@
 """Random splats, many of them wrong: `check` reports those that the engine refuses, and `fix` does no harm.
 
-A case is a file with a splat or `for`, a use of its result, and a place for that. At most one part is picked without
-regard to its type, so a case has at most one cause. It always fails if it does with one element in every collection
-and with two.
+A case is a file with a splat, a `for` or `each.value`, a use of its result, and a place for that. At most one part is
+picked without regard to its type, so a case has at most one cause. It always fails if it does with one element in every
+collection and with two.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from tests.support.terraform import plan_errors, write
 pytestmark = pytest.mark.engine
 
 COUNT = 600
+INSTANCE_COUNT = 300
 SOURCES = ["var.list", "var.set", "values(var.map)", "module.counted", "values(module.keyed)", "local.tuple"]
 MAPS = ["var.map", "module.keyed"]
 STEPS = [
@@ -36,6 +37,19 @@ WRONG_STEPS = [
     ".nics[*].ip[0]", '.ips["a"]', ".disk[0].size", ".disk.sise", "[0]", "[0].name", '["nmae"]',
 ]  # fmt: skip
 FORMS = ["SOURCE[*]STEPS", "SOURCE[*]STEPS", "[for h in SOURCE : hSTEPS]"]
+DETOURS = [
+    "(var.on ? SOURCE : [])", "(!var.on ? [] : [for e in SOURCE : e])", "distinct([for e in SOURCE : e])",
+    "values(var.on ? { for e in SOURCE : e.name => e } : {})", "[for e in SOURCE : merge(e, { extra = 1 })]",
+    "flatten([for e in SOURCE : e.up ? [for ip in e.ips : e] : []])", "coalesce([for e in SOURCE : e], [])",
+]  # fmt: skip
+"""Ways from a source to a sequence of the same hosts. `var.on` is true."""
+FOR_EACH = [
+    *MAPS, "var.on ? var.map : {}", "{ for h in SOURCE : h.name => h }",
+    "var.on ? { for h in SOURCE : h.name => h } : {}",
+    "var.on ? { for k, h in var.map : k => merge(h, { extra = 1 }) } : {}",
+    "merge([for h in SOURCE : { (h.name) = h }]...)",
+]  # fmt: skip
+BRANCHES = ["@", "var.on ? (@\n) : null", "!each.value.up ? null : (@\n)", "var.on ? [@\n] : []"]
 SAFE_USES = ["@", "flatten(@)", "length(@)", "jsonencode(@)", "reverse(@)"]
 USES = [
     "upper(@)", "trimspace(@)", 'split(",", @)', 'replace(@, "a", "b")', "substr(@, 0, 1)", 'startswith(@, "h")',
@@ -53,6 +67,25 @@ USES = [
 NUMERIC_USES = ["sum(@)", "max(@...)", "alltrue(@)", "[for v in @ : v + 1]"]
 NO_STRINGS = [".port", ".up", ".ips", ".disk"]
 """Whether a string converts to a number or bool depends on its text, which no type checker knows."""
+NEEDS_LUCK = (
+    "cidrhost",
+    "tonumber",
+    "abs",
+    "range",
+    "max",
+    '["a"]',
+    "%d",
+    "var.map",
+    "+",
+    ">",
+    "!",
+    "&&",
+    "@ ?",
+    "if @",
+)
+"""Parts of the uses that only work with a certain string or key."""
+
+TYPE_WARNING = re.compile("warning (missing-splat|splat-index|type-mismatch|unknown-attribute)")
 
 OUTPUT = 'output "ID" {\n  value = @\n}\n'
 RESOURCE = 'resource "terraform_data" "ID" {\n  %s\n}\n'
@@ -99,8 +132,11 @@ class Outcome:
 def outcomes(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Outcome]:
     rng = random.Random(SEED)
     cases = {f"case{i}.tf": _case(rng).replace("ID", f"case{i}") for i in range(COUNT)}
+    cases |= {
+        f"case{i}.tf": _instance_case(rng).replace("ID", f"case{i}") for i in range(COUNT, COUNT + INSTANCE_COUNT)
+    }
     found = _judged(tmp_path_factory.mktemp("mistakes"), cases)
-    assert COUNT * 0.5 < sum(bool(each.failure) for each in found.values()) < COUNT * 0.9
+    assert len(cases) * 0.5 < sum(bool(each.failure) for each in found.values()) < len(cases) * 0.9
     return found
 
 
@@ -113,6 +149,13 @@ def test_failures_are_reported(outcomes: dict[str, Outcome]) -> None:
 def test_no_false_errors(outcomes: dict[str, Outcome]) -> None:
     working = [each for each in outcomes.values() if not each.failure]
     false = [str(each) for each in working if any(finding.startswith("error") for finding in each.findings)]
+    assert not false, "\n".join(false)
+
+
+def test_no_false_type_warnings(outcomes: dict[str, Outcome]) -> None:
+    """In a branch, or in a block that may have no instances, a type error is only a warning."""
+    working = [outcome for outcome in outcomes.values() if not outcome.failure]
+    false = [str(outcome) for outcome in working if any(map(TYPE_WARNING.match, outcome.findings))]
     assert not false, "\n".join(false)
 
 
@@ -138,6 +181,8 @@ def _case(rng: random.Random) -> str:
     right_steps = NO_STRINGS if use in NUMERIC_USES else [".name"] if "[@]" in place else STEPS
     steps = rng.choice(WRONG_STEPS if varied == "steps" else right_steps)
     source = rng.choice(MAPS if varied == "source" else SOURCES)
+    if varied != "source" and rng.random() < 0.3:
+        source = rng.choice(DETOURS).replace("SOURCE", source)
     value = rng.choice(FORMS).replace("SOURCE", source).replace("STEPS", steps)
     block = place.replace("@", use)
     match rng.choice(["direct", "direct", "direct", "local", "object", "output", "loop", "each"]):
@@ -152,6 +197,17 @@ def _case(rng: random.Random) -> str:
         case "each" if varied != "place":
             return RESOURCE % f"for_each = {{ a = {value} }}\n  input = {use.replace('@', 'each.value')}"
     return block.replace("@", value)
+
+
+def _instance_case(rng: random.Random) -> str:
+    """Returns a resource that reads `each.value`, mostly in a branch that only the inputs decide."""
+    if rng.random() < 0.3:
+        value = f"each.value{rng.choice(WRONG_STEPS)}"
+    else:
+        uses = [use for use in USES + SAFE_USES if not any(part in use for part in NEEDS_LUCK)]
+        value = rng.choice(uses).replace("@", f"each.value{rng.choice(STEPS)}")
+    for_each = rng.choice(FOR_EACH).replace("SOURCE", rng.choice(SOURCES))
+    return RESOURCE % f"for_each = {for_each}\n  input = {rng.choice(BRANCHES).replace('@', value)}"
 
 
 def _judged(folder: Path, cases: dict[str, str]) -> dict[str, Outcome]:
