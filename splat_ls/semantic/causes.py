@@ -5,7 +5,7 @@ A suspect is only the cause if replacing it makes the failure go away.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
 from itertools import chain, islice
@@ -24,7 +24,7 @@ from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.readers import affected_attributes, direct_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
-from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors
+from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
 from splat_ls.splat.from_for import COUNTERS, mentions
 from splat_ls.splat.text import tokens_with_trivia
 from splat_ls.syntax.nodes import Conditional, For, IndexStep, Object, Traversal, Tuple, Variable
@@ -66,7 +66,10 @@ def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure that have no finding of their own, the most likely first."""
     parts = list(upstream(site.context))
-    detectors = [_swapped_variables, _one_object, _nested_lists]
+    detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object]
+    expected = site.failure.expected
+    if expected is None or not would_parse_strings(site.failure.actual, expected):
+        detectors.append(_nested_lists)
     if site.kind is ErrorKind.MISSING_SPLAT:
         detectors.append(_loop_over_lists)
     for detect in detectors:

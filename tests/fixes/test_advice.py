@@ -114,6 +114,7 @@ def test_left_to_the_author(code, advice):
         (instance("ami = aws_subnet.b[*].id"), ["only the first"]),
         (local('"https://${var.hosts[*].name}/a"'), ["one string for all", "as JSON"]),
         (local("var.on ? aws_subnet.b[0].id : aws_subnet.a[*].id"), ["only the first", "both as lists"]),
+        (local("alltrue([for host in var.hosts : var.names])"), []),
         (local("keys(aws_subnet.a)"), []),
         (local("max(var.hosts[*].name)"), []),
         (local("zipmap(aws_subnet.a[*].tags, aws_subnet.a[*].id)"), []),
