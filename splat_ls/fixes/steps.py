@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from splat_ls.fixes.fix import Fix, guess, manual
+from splat_ls.fixes.fix import Fix, alternative, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
@@ -14,7 +14,7 @@ from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.semantic.typos import attribute_names, similar_attribute
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name
-from splat_ls.syntax.nodes import AttributeStep, Call
+from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For
 from splat_ls.value.type import Kind
 
 
@@ -69,11 +69,18 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         yield replace_node(context, every)
+        if _is_search(definition(context.module, collection)):
+            yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:
             yield replace_node(context, f"{code}[0]{steps}")
         if Kind.SET in site.failure.actual.type.kinds:
             yield replace_node(context, f"one({every})")
     yield first_element(context, collection, steps)
+
+
+def _is_search(node: Expression | None) -> bool:
+    """Returns whether a list is like `[for host in var.hosts : host if host.is_primary]`, which may lack a `one`."""
+    return isinstance(node, For) and node.condition is not None
 
 
 def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:

@@ -28,7 +28,7 @@ def nests_by_mistake(context: Context) -> bool:
     if splat and splat.role is Role.MAP and splat.each_code:
         return False  # The fix for `[map[*].id]` also removes the brackets.
     if list_items(context):
-        return _causes_error(context) or (is_leftover and not _is_nesting_wanted(context))
+        return _causes_error(context) or (is_leftover and not is_nesting_wanted(context))
     # In `["${var.groups}"]`, only the default may tell that the variable is a list.
     return is_leftover and bool(list_items(context.by_default)) and _causes_error(context.by_default)
 
@@ -66,7 +66,7 @@ def _causes_error(brackets: Context) -> bool:
     return False
 
 
-def _is_nesting_wanted(brackets: Context) -> bool:
+def is_nesting_wanted(brackets: Context) -> bool:
     """Returns whether all uses of some brackets take a list of lists."""
     if isinstance(brackets.consumer, Tuple):
         return True  # `[[x[*].id]]`

@@ -183,7 +183,7 @@ def _one_object(context: Context) -> Cause | None:
             repair = f"{text_of(condition)} ? [{text_of(source)}] : []"
         case Conditional(condition=condition, yes=Object(items=()), no=source):
             repair = f"{text_of(condition)} ? [] : [{text_of(source)}]"
-        case Traversal() | Object() as source:
+        case Traversal() as source:
             repair = f"{context.text}[*]"
         case _:
             return None

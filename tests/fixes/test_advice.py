@@ -16,6 +16,7 @@ resource "aws_eip" "off" { count = var.on ? 0 : 1 }
 resource "aws_vpc" "site" { for_each = var.sites }
 resource "aws_vpc" "named" { for_each = toset(var.names) }
 resource "other_thing" "site" { for_each = var.sites }
+resource "other_thing" "counted" { count = 2 }
 resource "aws_eks_cluster" "main" {}
 data "aws_route_table" "main" {}
 """
@@ -96,6 +97,15 @@ def test_applied(code, advice):
         (local('split(",", join(",", aws_vpc.site[*].id))[0]'), "values(aws_vpc.site)[*].id"),
         (local("coalesce(aws_vpc.site[*].id...)"), "values(aws_vpc.site)[*].id"),
         (instance("count = 3", "security_groups = [aws_subnet.b.id]"), "aws_subnet.b[count.index].id"),
+        (local('other_thing.site[*].id["a"]'), 'values(other_thing.site)[*].id["a"]'),
+        (local("length(aws_eip.off.id)"), "aws_eip.off[*].id"),
+        (local("[for o in var.hosts : o if o.up]") + 'output "a" { value = local.value.name }', "local.value[*].name"),
+        (instance("for_each = var.sites", "unlisted = [other_thing.site[*].id]"), "values(other_thing.site)[*].id"),
+        (local('var.on ? other_thing.counted[*].id[0] : "a"'), "other_thing.counted[0].id"),
+        (
+            local('{ a = { id = aws_subnet.b.id }, b = { id = "b" } }') + instance("for_each = local.value"),
+            "aws_subnet.b[*].id",
+        ),
         (local("aws_subnet.a[*].id > 0"), "length(aws_subnet.a[*].id)"),
         (local("element(aws_vpc.site[*].id, 0)"), "values(aws_vpc.site)[*].id"),
         (local("toset(aws_subnet.a[*].id)[0]"), "tolist(toset(aws_subnet.a[*].id))[0]"),
@@ -115,6 +125,7 @@ def test_left_to_the_author(code, advice):
         (local('"https://${var.hosts[*].name}/a"'), ["one string for all", "as JSON"]),
         (local("var.on ? aws_subnet.b[0].id : aws_subnet.a[*].id"), ["only the first", "both as lists"]),
         (local("alltrue([for host in var.hosts : var.names])"), []),
+        (instance("root_block_device = { volume_size = length(var.names) }"), []),
         (local("keys(aws_subnet.a)"), []),
         (local("max(var.hosts[*].name)"), []),
         (local("zipmap(aws_subnet.a[*].tags, aws_subnet.a[*].id)"), []),

@@ -131,3 +131,14 @@ def test_a_rule_that_is_off_hides_no_other_use(tmp_path):
     assert (
         "nullable-list-splat" in CliRunner().invoke(cli, ["check", "--ignore=fails-by-default", str(tmp_path)]).stdout
     )
+
+
+def test_brackets_in_a_block_that_is_off_by_default():
+    text = """variable "n" { default = 0 }
+    variable "id" { type = string }
+    locals { ids = [var.id, var.id] }
+    resource "aws_instance" "web" {
+      count           = var.id != "" ? 0 : var.n
+      security_groups = ["${local.ids}"]
+    }"""
+    assert [finding.code for _, finding in findings_of({"main.tf": text})] == ["bracketed-splat"]
