@@ -13,6 +13,7 @@ from splat_ls.semantic.instance_keys import has_at_most_one, is_switch
 from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
 from splat_ls.semantic.references import BlockReference, canonical, prefix
 from splat_ls.syntax.nodes import Binary, Call, ObjectItem, Template, Traversal, Tuple, Unary, walk
+from splat_ls.text.span import Span
 
 
 def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
@@ -74,14 +75,7 @@ def _if_instance_exists(reference: BlockReference) -> Fix | None:
     if not isinstance(whole.node, Call | Template) or (isinstance(whole.node, Template) and whole.node.heredoc):
         return None
     name = element_name(whole)
-    length = reference.at + _key_length(reference)
-    instance = canonical(whole.module, prefix(reference.node, length))
-    prefixes = [
-        prefix(node, length) for node in walk(whole.node) if isinstance(node, Traversal) and len(node.steps) >= length
-    ]
-    body = with_replaced(
-        whole, {whole.span(node): name for node in prefixes if canonical(whole.module, node) == instance}
-    )
+    body = with_replaced(whole, dict.fromkeys(_spans_of_instance(whole, reference), name))
 
     instances = reference.block_code
     if reference.block.repetition is Repetition.ENABLED:
@@ -92,6 +86,17 @@ def _if_instance_exists(reference: BlockReference) -> Fix | None:
     if whole.consumer is None or isinstance(whole.consumer, ObjectItem):
         return replace_node(whole, f"one({loop})")
     return None  # Other consumers may not take null.
+
+
+def _spans_of_instance(whole: Context, reference: BlockReference) -> Iterator[Span]:
+    """Yields the span of each `x[0]` in `"${x[0].host}:${x[0].port}"`."""
+    length = reference.at + _key_length(reference)
+    instance = canonical(whole.module, prefix(reference.node, length))
+    for node in walk(whole.node):
+        if isinstance(node, Traversal) and len(node.steps) >= length:
+            start = prefix(node, length)
+            if canonical(whole.module, start) == instance:
+                yield whole.span(start)
 
 
 def _with_coalesce(use: NullUse) -> Fix | None:

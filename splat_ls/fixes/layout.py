@@ -31,18 +31,18 @@ def keep_formatted(text: str, edits: tuple[TextEdit, ...]) -> tuple[TextEdit, ..
 def formatted(text: str, margin: str = "") -> str:
     """Returns code with its lines indented and aligned. All lines but the first start with `margin`."""
     lines = _lines(text)
-    edits = [
-        TextEdit(Span(text.rfind("\n", 0, line[0].start) + 1, line[0].start), margin + "  " * level)
-        for line, level in zip(lines, _levels(lines), strict=True)
-        if line and line is not lines[0]
-    ]
-    edits += [  # Keywords are spaced like other names: `in(a)`, `if[a]`. The only exception is `in [a]`.
-        TextEdit(Span(first.end, second.start), "")
-        for line in lines
-        for first, second in pairwise(line)
-        if first.type == "IDENT" and (first.text, second.text) in (("in", "("), ("if", "("), ("if", "["))
-    ]
-    return _aligned(_aligned(apply_edits(text, edits), _equals_sign), _trailing_comment)
+    edits = []
+    for line, level in zip(lines, _levels(lines), strict=True):
+        if line and line is not lines[0]:
+            line_start = text.rfind("\n", 0, line[0].start) + 1
+            edits.append(TextEdit(Span(line_start, line[0].start), margin + "  " * level))
+        for first, second in pairwise(line):
+            # Keywords are spaced like other names: `in(a)`, `if[a]`. The only exception is `in [a]`.
+            if first.type == "IDENT" and (first.text, second.text) in (("in", "("), ("if", "("), ("if", "[")):
+                edits.append(TextEdit(Span(first.end, second.start), ""))
+    text = apply_edits(text, edits)
+    text = _aligned(text, _equals_sign)
+    return _aligned(text, _trailing_comment)
 
 
 def indentation_levels(text: str) -> list[int]:

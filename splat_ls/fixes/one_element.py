@@ -17,12 +17,11 @@ def own_element(context: Context, collection: Expression, steps: str) -> Iterato
     """Yields the fixes that pick the element that belongs to the instance, loop or condition around a node."""
     module = context.module
     for iteration in iterations(context):
-        is_looped_over = canonical(module, iteration.source.node) == canonical(module, collection)
-        if (
-            is_looped_over
-            and not whole_block(context, collection)
-            and not is_in_same_string(context, iteration.element_code)
-        ):
+        if canonical(module, iteration.source.node) != canonical(module, collection):
+            continue
+        if whole_block(context, collection):
+            continue  # Instances are picked by their key: `x[each.key].id`.
+        if not is_in_same_string(context, iteration.element_code):
             yield replace_node(context, iteration.element_code + steps)
     for key in own_keys(context, collection):
         yield replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}")

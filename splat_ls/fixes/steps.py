@@ -27,7 +27,7 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     own = binding_iteration(context)
 
     # The name may belong to the element: `disk.name`, `each.key.name`, or `each.value.name` in a `dynamic` block.
-    if own and at <= int(own.is_block):
+    if own and (at == 0 or (at == 1 and own.is_block)):
         innermost, *outer = iterations(context)
         yield from _from_element(site, [own, innermost], steps)
         if not site.is_typo:

@@ -282,8 +282,9 @@ def _are_uniform(types: Sequence[Type]) -> bool:
     if not typed:
         return True
     kinds = {kind for type_ in typed for kind in type_.kinds or [Kind.UNKNOWN]}
-    shape = typed[0].shape
-    if kinds == {Kind.OBJECT} and shape and all(type_.shape == shape for type_ in typed):
+    names = typed[0].shape
+    if kinds == {Kind.OBJECT} and names and all(type_.shape == names for type_ in typed):
+        # Objects with the same attributes stay objects, so `{ a = 1, b = "x" }` keeps its number.
         by_attribute = zip(*map(_member_types, typed), strict=True)
         return all(map(_are_uniform, by_attribute))
     if kinds <= {Kind.LIST, Kind.TUPLE} or kinds <= {Kind.MAP, Kind.OBJECT} or kinds == {Kind.SET}:

@@ -16,7 +16,7 @@ from splat_ls.semantic.defaults import missing_instance, reads_optional
 from splat_ls.semantic.messages import describe
 from splat_ls.semantic.readers import dependents
 from splat_ls.semantic.type_errors import ErrorSite, error_sites
-from splat_ls.syntax.items import PlacedAttribute, attributes_in
+from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal
 from splat_ls.value.failure import Failure, FailureKind
 from splat_ls.value.guard import GuardKind
@@ -134,14 +134,22 @@ def _instance_deciders(module: Module) -> Sequence[PlacedAttribute]:
             declaration = module.declaration(address)
             if declaration is None or declaration.block.type not in REPEATED_BLOCKS:
                 continue
-            if placed := declaration.placed(declaration.repetition.value):
-                yield placed
-            if declaration.block.type == "module" and (child := module.child(declaration.block.labels[0])):
-                for argument in attributes_in(declaration.block):
-                    if _readers(child, f"var.{argument.attribute.name}", Risk.COMPUTED):
-                        yield argument
+            if repetition_argument := declaration.placed(declaration.repetition.value):
+                yield repetition_argument
+            if declaration.block.type == "module":
+                yield from _deciding_arguments(module, declaration.block)
 
     return module.cached(_instance_deciders, lambda: list(find())) or ()
+
+
+def _deciding_arguments(module: Module, call: Block) -> Iterator[PlacedAttribute]:
+    """Yields the arguments of a call that reach a `count`, `for_each` or `enabled` in the called module."""
+    child = module.child(call.labels[0])
+    if child is None:
+        return
+    for argument in attributes_in(call):
+        if _readers(child, f"var.{argument.attribute.name}", Risk.COMPUTED):
+            yield argument
 
 
 def _evaluated_attributes(module: Module) -> Iterator[PlacedAttribute]:

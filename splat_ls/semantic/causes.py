@@ -27,7 +27,7 @@ from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
 from splat_ls.splat.from_for import COUNTERS, mentions
 from splat_ls.splat.text import tokens_with_trivia
-from splat_ls.syntax.nodes import Conditional, For, IndexStep, Object, Traversal, Tuple, Variable
+from splat_ls.syntax.nodes import Conditional, For, IndexStep, Object, TemplateFor, Traversal, Tuple, Variable
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -130,11 +130,13 @@ def _in_called_module(site: ErrorSite) -> Cause | None:
 
 def _are_local(module: Module | None, calls: Sequence[str]) -> bool:
     """Returns whether a chain of calls stays within the user's own code."""
-    if module is None or not calls:
-        return module is not None
-    first, *rest = calls
-    is_local = any(call.name == first and local_path(call.source) for call in module.sources.index.calls())
-    return is_local and _are_local(module.child(first), rest)
+    for name in calls:
+        if module is None:
+            return False
+        if not any(call.name == name and local_path(call.source) for call in module.sources.index.calls()):
+            return False
+        module = module.child(name)
+    return module is not None
 
 
 def _swapped_variables(source: Context) -> Cause | None:
@@ -145,31 +147,32 @@ def _swapped_variables(source: Context) -> Cause | None:
     if loop.key_name in ("k", "key", *COUNTERS):
         return None  # In `{ for k, v in x : k.name => v }`, it's `k.name` that's wrong.
     whole = source.outer.parent
-    key_fails = False
-    for site in error_sites(source.attribute):
-        iteration = binding_iteration(site.context)
-        if iteration is None or iteration.source.node is not loop.source:
-            continue
-        if site.step and site.position[1] == 0 and mentions(site.position[0].source, loop.key_name):
-            key_fails = True  # `host.ip`
-        if isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, loop.key_name):
-            key_fails = True  # `name => host`
-    uses = [
-        use for node, use in source.attribute.nodes(Variable) if node.name == loop.value_name and whole.contains(use)
-    ]
-    if not key_fails or any(isinstance(use.consumer, Traversal) for use in uses):
+    if not any(_takes_key_for_element(site, loop, loop.key_name) for site in error_sites(source.attribute)):
         return None
+    for variable, use in source.attribute.nodes(Variable):
+        if variable.name == loop.value_name and whole.contains(use) and isinstance(use.consumer, Traversal):
+            return None  # `name.port` shows that the author knows which one is the element.
+    message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
+    return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
 
-    names = (
-        token
-        for token in tokens_with_trivia(source.source_text)
-        if token.start > loop.start and token.text in loop.names
-    )
+
+def _takes_key_for_element(site: ErrorSite, loop: For | TemplateFor, key_name: str) -> bool:
+    """Returns whether a failure in `for host, name in …` is like that of `host.ip` or `name => host`."""
+    iteration = binding_iteration(site.context)
+    if iteration is None or iteration.source.node is not loop.source:
+        return False
+    if site.is_at_first_step:
+        traversal, _ = site.position
+        return mentions(traversal.source, key_name)
+    return isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, key_name)
+
+
+def _with_swapped_names(loop: For | TemplateFor, text: str) -> str:
+    """Returns the code of a loop with `for b, a` instead of `for a, b`."""
+    names = (token for token in tokens_with_trivia(text) if token.start > loop.start and token.text in loop.names)
     key, value = islice(names, 2)
     edits = [TextEdit(Span(key.start, key.end), value.text), TextEdit(Span(value.start, value.end), key.text)]
-    swapped = apply_edits(source.source_text, edits)
-    message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
-    return Cause(CauseKind.SWAPPED_VARIABLES, whole, swapped[loop.start : loop.end], message=message)
+    return apply_edits(text, edits)[loop.start : loop.end]
 
 
 def _one_object(context: Context) -> Cause | None:

@@ -199,10 +199,10 @@ def _builds_numeric_keys(for_each: Context) -> bool:
                 return True  # `toset([for port in var.ports : tostring(port)])`
             case For(key=key) if key and _may_be_number(part.inside(key).unwrapped):
                 return True  # `{ for floor in var.floors : floor.number => floor }`
-            case Object(items=items) if any(
-                (key_name(item) or part.one_line_of(item.key)).isdecimal() for item in items
-            ):
-                return True  # `var.on ? { 0 = "a" } : {}`
+            case Object(items=items):
+                keys = [key_name(item) or part.one_line_of(item.key) for item in items]
+                if any(written.isdecimal() for written in keys):
+                    return True  # `var.on ? { 0 = "a" } : {}`
     return False
 
 

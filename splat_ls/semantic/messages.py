@@ -175,11 +175,8 @@ def _describe_mismatch(site: ErrorSite) -> str:
         return f"One result is {actual}, the other {expected}"
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
-    if (
-        isinstance(context.consumer, Binary)
-        and context.consumer.operator == "+"
-        and failure.actual.type.kind is not Kind.BOOL
-    ):
+    is_added = isinstance(context.consumer, Binary) and context.consumer.operator == "+"
+    if is_added and failure.actual.type.kind is not Kind.BOOL:
         return f"`+` can't join {_noun(failure.actual.type)}s"
 
     if isinstance(call := context.consumer, Call):

@@ -64,14 +64,13 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
     module = use.context.module
     path = resolved_path(module, use.collection)
     # Only `var.a.b` means the same everywhere, unlike `each.value.b`.
-    is_variable = path[0] == canonical(module, Variable(0, 0, "var")) and all(
-        isinstance(name, str) for name in path[1:]
-    )
+    root, *steps = path
+    is_variable = root == canonical(module, Variable(0, 0, "var")) and all(isinstance(step, str) for step in steps)
     is_in_module = module.declaration(owner_address(use.context.placed) or "") is not None  # Unlike a test file.
     if not is_variable or not is_in_module:
         yield use
         return
-    for _, _, placed in dependents(module, f"var.{path[1]}"):
+    for _, _, placed in dependents(module, f"var.{steps[0]}"):
         for other in _null_uses(AttributeContext(module, placed)):
             if resolved_path(module, other.collection) == path:
                 yield other
