@@ -9,7 +9,8 @@ from tests.module.support import module_of
 
 def rewrites(text: str, files: dict[str, str]) -> tuple[list[str], list[str]]:
     """Returns the text after each rewrite that's offered at `$0`, and the reasons of the disabled ones."""
-    cursor, text = text.index("$0"), text.replace("$0", "")
+    cursor = text.index("$0")
+    text = text.replace("$0", "")
     module = module_of({**files, "case.tf": text})
     found = actions("case.tf", module.files["case.tf"], module, (), Span(cursor, cursor), [REWRITE])
     return (

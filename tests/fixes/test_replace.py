@@ -14,7 +14,7 @@ def replaced(expression: str, old: str, new: str) -> str | None:
     module = module_of(text)
     placed = next(module.files["main.tf"].sections[0].attributes())
     found = list(contexts(module, placed))
-    node = next(each.node for each in found if placed.text_of(each.node) == old)
+    node = next(context.node for context in found if placed.text_of(context.node) == old)
     (fix,) = {replace_node(context, new, node) for context in found}
     return fix and apply_edits(text, fix.edits).removeprefix("locals {\n  x = ").removesuffix("\n}\n")
 

@@ -115,12 +115,14 @@ def record(*, asks_engine: bool) -> str:
         left = {Path(row["filename"]).relative_to(folder).parts[0] for row in json.loads(checked.stdout)}
         texts = {name: (folder / name / "main.tf").read_text("utf-8") for name in modules}
         failing = failing_plans(folder, list(modules)) if asks_engine else {}
-    lines, heading = [], ""
+    lines = []
+    heading = ""
     for name, module in modules.items():
         if module.heading != heading:
             heading = module.heading
             lines += ["", heading]
-        old, new = module.code(module.texts["main.tf"]), module.code(texts[name])
+        old = module.code(module.texts["main.tf"])
+        new = module.code(texts[name])
         word = "left" if name in left else "SILENT" if old == new else "FAILS" if name in failing else "plans"
         lines.append(f"  {word:6} {old}" if old == new else f"  {word:6} {old:50} -> {new}")
     return "\n".join(lines[1:]) + "\n"

@@ -49,12 +49,17 @@ def published(workspace, cache):
 
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 def test_edits_leave_nothing_stale(rule):
-    rng, original = random.Random(f"{SEED} {rule.code}"), files_of(rule.examples)
-    files, workspace, cache = dict(original), workspace_of(original), FindingCache(RULES)
+    rng = random.Random(f"{SEED} {rule.code}")
+    original = files_of(rule.examples)
+    files = dict(original)
+    workspace = workspace_of(original)
+    cache = FindingCache(RULES)
     published(workspace, cache)
     for _ in range(12):
         path = rng.choice(["main.tf", *files])
-        choices = [[TextEdit(Span(*each.span()), new) for each in re.finditer(old, files[path])] for old, new in SWAPS]
+        choices = [
+            [TextEdit(Span(*match.span()), new) for match in re.finditer(old, files[path])] for old, new in SWAPS
+        ]
         edit = rng.choice(rng.choice([*filter(None, choices), [difference(files[path], original[path])]]))
         files[path] = apply_edits(files[path], [edit])
         workspace.change(ROOT + path, edit)

@@ -24,7 +24,7 @@ STATIC = {"source", "type", "default", "depends_on", "replace_triggered_by"}
 
 def parentheses(attribute, _new_local):
     for node, context in attribute.nodes(Traversal):
-        if not any(isinstance(each, Traversal) for each in context.parents):
+        if not any(isinstance(parent, Traversal) for parent in context.parents):
             yield TextEdit(context.span(), f"({attribute.placed.text_of(node)})")
 
 
@@ -47,7 +47,9 @@ def hoisted(attribute, new_local):
 
 
 def respelled(text, way, rng):
-    tree, edits, new = Tree.of(text), [], []
+    tree = Tree.of(text)
+    edits = []
+    new = []
 
     def new_local(code):
         new.append(f"respelled_{len(new)} = {code}\n")
@@ -68,7 +70,7 @@ def test_findings_survive(rule, way):
     files = files_of(rule.examples)
     text = respelled(files["main.tf"], way, random.Random(SEED))
     before, after = (
-        Counter((each.code, each.severity) for _, each in findings_of(each, rule))
-        for each in (files, {**files, "main.tf": text})
+        Counter((finding.code, finding.severity) for _, finding in findings_of(version, rule))
+        for version in (files, {**files, "main.tf": text})
     )
     assert after == before, text

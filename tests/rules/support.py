@@ -21,4 +21,6 @@ def findings_of(files, rule=None, path="main.tf"):
     module = module_of(files)
     tree = module.files.get(path) or Tree.of(files[path])
     settings = Settings({rule.code: Severity.INFORMATION} if rule and rule.severity is Severity.OFF else {})
-    return [(tree.document.line_at(each.span.start), each) for each in check_once(tree, module, settings, RULES)]
+    return [
+        (tree.document.line_at(finding.span.start), finding) for finding in check_once(tree, module, settings, RULES)
+    ]

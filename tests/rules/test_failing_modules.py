@@ -28,7 +28,9 @@ MARK = re.compile(r" # (becomes .+|reported|silent: .+)$")
 @pytest.fixture(scope="module")
 def answers(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, str]]:
     """The folder of the fixed modules, and what became of each line that has a finding, by its place."""
-    folder, run, found = tmp_path_factory.mktemp("failing"), CliRunner(), {}
+    folder = tmp_path_factory.mktemp("failing")
+    run = CliRunner()
+    found = {}
     for name, module in MODULES.items():
         write(folder / name, module.texts)
     for row in json.loads(run.invoke(cli, ["check", "--format", "json", str(folder)], catch_exceptions=False).stdout):
@@ -47,7 +49,8 @@ def answers(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, s
 
 @pytest.mark.parametrize("name", MODULES, ids=lambda name: str(MODULES[name]))
 def test_findings(name: str, answers: tuple[Path, dict[str, str]]) -> None:
-    module, found = MODULES[name], answers[1]
+    module = MODULES[name]
+    found = answers[1]
     places = {
         module.place(path, n): line for path, text in module.texts.items() for n, line in enumerate(text.split("\n"), 1)
     }

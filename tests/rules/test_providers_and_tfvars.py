@@ -55,7 +55,10 @@ def test_set_in_the_table_may_be_a_list():
     text = """resource "google_cloud_security_compliance_framework" "a" {}
 output "mode" { value = google_cloud_security_compliance_framework.a.supported_enforcement_modes.0 }
 """
-    assert [(each.severity.value, each.safe_fix) for each in check(text)] == [("information", None), ("warning", None)]
+    assert [(finding.severity.value, finding.safe_fix) for finding in check(text)] == [
+        ("information", None),
+        ("warning", None),
+    ]
     (pinned,) = check(text + REQUIRED.replace("aws", "google") % "7.33")
     assert pinned.safe_fix.replacement.endswith("modes[0]")
 
@@ -119,7 +122,7 @@ def test_unsafe_fix_keeps_the_intent(block, unwanted):
 
 def test_fix_next_to_an_argument_that_does_not_parse():
     call = 'module "a" {\n  source = "./a"\n  for_each = ["a"]\n  name = each.\n}\n#- a/main.tf\nvariable "name" {}\n'
-    assert [each.replacement for each in check(call)] == ['toset(["a"])']
+    assert [finding.replacement for finding in check(call)] == ['toset(["a"])']
 
 
 def test_empty_list_only_counts_if_tfvars_set_it():
@@ -147,7 +150,7 @@ def test_note_points_to_the_splat_in_a_called_module():
 def test_brackets_around_a_single_value_are_dropped():
     loop = "for_each = { for i, o in aws_eip.web : i => o }"
     block = f'resource "aws_instance" "a" {{\n {loop}\n ami = [each.value.id]\n}}\n'
-    assert "each.value.id" in [each.replacement for each in check(BLOCKS + block)]
+    assert "each.value.id" in [finding.replacement for finding in check(BLOCKS + block)]
 
 
 def test_long_code_is_cut_between_words():

@@ -44,7 +44,8 @@ def serious(written: Path) -> dict[str, dict[str, str]]:
 
 @pytest.mark.parametrize("name", MODULES, ids=lambda name: str(MODULES[name]))
 def test_no_false_findings(name: str, serious: dict[str, dict[str, str]]) -> None:
-    found, expected = serious.get(name, {}), set(MODULES[name].announced())
+    found = serious.get(name, {})
+    expected = set(MODULES[name].announced())
     assert {place: message for place, message in found.items() if place not in expected} == {}
     assert expected - found.keys() == set()
     assert [place for place, message in found.items() if message.startswith("error")] == []
