@@ -10,8 +10,12 @@ from typing import Final
 BATCH_SECONDS: Final = 0.01
 """How long a job runs before it pauses at its next `yield`."""
 
-_PAUSE_SECONDS: Final = 0.001
-"""pygls reads each line of a message in a thread, so a request needs more than one turn of the loop."""
+_PAUSE_RATIO: Final = 0.1
+"""The length of a pause, relative to the batch before it.
+
+pygls reads each line of a message in a thread, so a request needs several turns of the loop. With a short, fixed pause,
+it could wait for one slow step after another.
+"""
 
 
 class Scheduler:
@@ -41,8 +45,9 @@ class Scheduler:
 
     def _run_batch(self, job: Iterator[None]) -> None:
         self._timer = None
-        deadline = time.monotonic() + BATCH_SECONDS
+        started = time.monotonic()
         for _ in job:
-            if time.monotonic() >= deadline:
-                self.start(job, delay_seconds=_PAUSE_SECONDS)
+            elapsed = time.monotonic() - started
+            if elapsed >= BATCH_SECONDS:
+                self.start(job, delay_seconds=elapsed * _PAUSE_RATIO)
                 return
