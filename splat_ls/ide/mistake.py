@@ -65,6 +65,14 @@ def find_mistake(context: Context) -> Mistake | None:
     return None
 
 
+def find_for_each_mistake(for_each: Context) -> Mistake | None:
+    """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
+    for finding in _findings(for_each):
+        if finding.code == "for-each-list":
+            return _from_finding(for_each, finding, fails=True)
+    return None
+
+
 def find_caveat(context: Context) -> str | None:
     """Returns the sentence that says with which inputs a splat fails."""
     for splat in splats(context):

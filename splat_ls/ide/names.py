@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.ide.explanation import Explanation, explain
+from splat_ls.ide.mistake import find_for_each_mistake
 from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, shape_of
 from splat_ls.ide.wording import capitalized, each_element_of, key_noun, of_path
 from splat_ls.module.declaration import Repetition
@@ -67,11 +68,14 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
 def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
     is_key = step_name(reference.steps[0]) == "key"
     equals_key = is_key or for_each.value().type.kind is Kind.SET  # For a set, `each.value` is the key, too.
-    if equals_key and repetition_of(for_each.placed) and (keys := _instance_keys(for_each)):
+    is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
+    if equals_key and is_instance and (keys := _instance_keys(for_each)):
         return Explanation("The instance's key, which is one of these", shape=keys)
 
     sentence = each_element_of(for_each, fallback="`for_each`")
-    if is_key:
+    if is_key and is_instance and for_each.value().type.kind is not Kind.SET:
+        sentence = f"the key of {sentence}"  # Only a `dynamic` block can go over a list by position.
+    elif is_key:
         sentence = f"the {key_noun(for_each.value())} of {sentence}"
     if path := equivalent_steps(reference, context.source_text, start=1):
         sentence = f"{of_path(path)} {sentence}"
@@ -128,6 +132,8 @@ def _number_of_instances(count: Context) -> str | None:
 
 
 def _explain_for_each(for_each: Context) -> Explanation | None:
+    if mistake := find_for_each_mistake(for_each):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
     if keys := _instance_keys(for_each):
         return Explanation("The keys of the instances", shape=keys)
     if type_ := shape_of(for_each).type:

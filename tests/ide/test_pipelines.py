@@ -63,6 +63,10 @@ resource "aws_instance" "web" {
     content { volume_size = device.value.size + device.key }
   }
 }
+resource "aws_iam_group" "listed" {
+  for_each = ["dev"]
+  path     = each.key
+}
 """
 SUBNETS = """One object for each subnet of each network
 Type: list(object({ key = string, vpc = string }))
@@ -93,6 +97,8 @@ HOVERS = {
     "$0for_each = var.disks": "One `ebs_block_device` block for each element\nType: list(object({ size = number }))",
     "device.$0value": "Each element of `var.disks`\nType: object({ size = number })",
     "device.$0key": "The position of each element of `var.disks`\nType: number",
+    '$0for_each = ["dev"]': 'Fails: `for_each` requires a map or a set of strings. Probably meant:\ntoset(["dev"])',
+    "path     = each.$0key": 'The key of each element of `["dev"]`\nType: string',
     "$0count = 2": "2 instances",
     "$0count = var.on": "No instances by default",
     "$0count = var.secret": "",
