@@ -69,7 +69,8 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     is_key = step_name(reference.steps[0]) == "key"
     equals_key = is_key or for_each.value().type.kind is Kind.SET  # For a set, `each.value` is the key, too.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
-    if equals_key and is_instance and (keys := _instance_keys(for_each)):
+    is_switched_off = for_each.by_default.value().length == 0  # `var.on ? var.zones : {}` has no keys to list.
+    if equals_key and is_instance and not is_switched_off and (keys := _instance_keys(for_each)):
         return Explanation("The instance's key, which is one of these", shape=keys)
 
     sentence = each_element_of(for_each, fallback="`for_each`")

@@ -67,6 +67,10 @@ resource "aws_iam_group" "listed" {
   for_each = ["dev"]
   path     = each.key
 }
+resource "aws_iam_role" "optional" {
+  for_each    = var.on ? var.networks : {}
+  description = each.key
+}
 """
 SUBNETS = """One object for each subnet of each network
 Type: list(object({ key = string, vpc = string }))
@@ -99,6 +103,8 @@ HOVERS = {
     "device.$0key": "The position of each element of `var.disks`\nType: number",
     '$0for_each = ["dev"]': 'Fails: `for_each` requires a map or a set of strings. Probably meant:\ntoset(["dev"])',
     "path     = each.$0key": 'The key of each element of `["dev"]`\nType: string',
+    "$0for_each    = var.on": "The keys of the instances\nBy default: []",
+    "description = each.$0key": "The key of each element of `var.on ? var.networks : {}`\nType: string",
     "$0count = 2": "2 instances",
     "$0count = var.on": "No instances by default",
     "$0count = var.secret": "",
