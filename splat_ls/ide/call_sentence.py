@@ -11,6 +11,7 @@ from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
+from splat_ls.value.type import Kind
 
 _RESULTS: Final = {
     "alltrue": "Whether all elements are true. True if there are none",
@@ -83,6 +84,8 @@ def _join(separator: Context, list_: Context) -> str:
 def _flatten(list_: Context) -> str:
     element = list_.value().each
     if element.is_single or element.is_map:
+        if list_.value().type.kind is Kind.SET:
+            return "A list with the elements of the set: there are no lists in it"
         return "The list itself: there are no lists in it"
     return flattened_sentence(list_) or "One list with the elements of all inner lists"
 

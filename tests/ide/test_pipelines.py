@@ -71,6 +71,7 @@ resource "aws_iam_role" "optional" {
   for_each    = var.on ? var.networks : {}
   description = each.key
 }
+output "sizes" { value = flatten(toset(var.disks[*].size)) }
 """
 SUBNETS = """One object for each subnet of each network
 Type: list(object({ key = string, vpc = string }))
@@ -105,6 +106,7 @@ HOVERS = {
     "path     = each.$0key": 'The key of each element of `["dev"]`\nType: string',
     "$0for_each    = var.on": "The keys of the instances\nBy default: []",
     "description = each.$0key": "The key of each element of `var.on ? var.networks : {}`\nType: string",
+    "$0flatten(toset": "A list with the elements of the set: there are no lists in it\nType: list(number)",
     "$0count = 2": "2 instances",
     "$0count = var.on": "No instances by default",
     "$0count = var.secret": "",
