@@ -144,6 +144,9 @@ def _map_sentence(loop: _Loop, key: Expression) -> str:
     if loop.is_key_variable(key):
         if loop.node.condition and loop.path_to(loop.node.body) == "" and loop.key_noun == "key":
             return _subset_sentence(loop, loop.node.condition)
+        if loop.node.key_name == loop.noun and loop.path_to(loop.node.body) != "":
+            # In `for port, v in var.ports : port => v.subnet`, the port is the key.
+            return f"A map from each {loop.noun} to {_map_value(loop)}{condition}"
         return f"A map from each {loop.noun}'s {loop.key_noun} to {_map_value(loop)}{condition}"
     if key_path == "":
         value = "itself" if loop.path_to(loop.node.body) == "" else _map_value(loop)

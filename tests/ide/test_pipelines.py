@@ -72,6 +72,7 @@ resource "aws_iam_role" "optional" {
   description = each.key
 }
 output "sizes" { value = flatten(toset(var.disks[*].size)) }
+output "public" { value = { for network, v in var.networks : network => v.public } }
 """
 SUBNETS = """One object for each subnet of each network
 Type: list(object({ key = string, vpc = string }))
@@ -107,6 +108,9 @@ HOVERS = {
     "$0for_each    = var.on": "The keys of the instances\nBy default: []",
     "description = each.$0key": "The key of each element of `var.on ? var.networks : {}`\nType: string",
     "$0flatten(toset": "A list with the elements of the set: there are no lists in it\nType: list(number)",
+    "$0for network, v": (
+        "A map from each network to its `public`\nType: map(bool)\nBy default: { dev = true, prod = false }"
+    ),
     "$0count = 2": "2 instances",
     "$0count = var.on": "No instances by default",
     "$0count = var.secret": "",
