@@ -7,17 +7,20 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
 from splat_ls.module.file_names import local_path
 from splat_ls.module.module_index import ModuleCall
-from splat_ls.workspace.files import Unreadable, read_text
+from splat_ls.workspace.files import Unreadable, file_key, read_text
 from splat_ls.workspace.module_sources import allows_version, is_same_source
 
 _DEFAULT_DATA_FOLDER: Final = ".terraform"
 _MANIFEST: Final = "modules.json"
+_MANIFEST_START: Final = re.compile(r'\s*\{\s*"Modules":\s*\[\s*\{\s*"Key":')
+"""Tells a manifest, even a truncated one, from a user's own `modules/modules.json`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,13 +89,26 @@ class Manifests:
 
 
 def is_installed(path: str) -> bool:
-    """Returns whether a file or folder is among the modules that `init` has installed."""
-    if f"{os.sep}{_DEFAULT_DATA_FOLDER}{os.sep}" in path:
+    """Returns whether a file or folder is among the modules that `init` has installed, or is a link to one."""
+    return _is_in_data_folder(path) or _is_in_data_folder(file_key(path))
+
+
+def _is_in_data_folder(path: str) -> bool:
+    names = path.split(os.sep)[:-1]
+    if _DEFAULT_DATA_FOLDER in names:
         return True
-    name = os.path.basename(os.path.normpath(_data_folder()))
-    before, modules, _ = path.partition(os.path.join(os.sep, name, "modules", ""))
-    # With `TF_DATA_DIR=prod`, another folder `prod/modules` may well hold the user's own code.
-    return bool(modules) and os.path.isfile(before + modules + _MANIFEST)
+    return any(_is_data_folder(os.sep.join(names[:depth])) for depth, name in enumerate(names) if name == "modules")
+
+
+def _is_data_folder(folder: str) -> bool:
+    manifest = os.sep.join([folder, "modules", _MANIFEST])
+    if not os.path.isfile(manifest):
+        return False  # With `TF_DATA_DIR=prod`, another folder `prod/modules` may well hold the user's own code.
+    if os.path.basename(folder) == os.path.basename(os.path.normpath(_data_folder())):
+        return True
+    # `init` may have run with another `TF_DATA_DIR`.
+    text = read_text(manifest)
+    return isinstance(text, str) and _MANIFEST_START.match(text) is not None
 
 
 def _data_folder() -> str:

@@ -113,6 +113,18 @@ def test_another_data_folder(tmp_path, monkeypatch):
     assert findings(tmp_path) == [*FOUND, "own.tf:2 legacy-splat"]
 
 
+def test_the_data_folder_of_another_environment_is_skipped(tmp_path):
+    write(tmp_path, {"modules/own.tf": NET, "modules/modules.json": '{"Modules": ["own"]}'})
+    install(tmp_path, record(folder="prod/modules/net"), manifest="prod/modules/modules.json")
+    assert findings(tmp_path) == ["own.tf:2 legacy-splat"]
+
+
+def test_a_link_to_installed_code_is_skipped(tmp_path):
+    write(tmp_path, {".terraform/modules/net/net.tf": NET})
+    (tmp_path / "net.tf").symlink_to(tmp_path / ".terraform/modules/net/net.tf")
+    assert findings(tmp_path) == []
+
+
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
