@@ -250,9 +250,9 @@ def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
 @pytest.mark.parametrize(
     ("name", "content", "reason"),
     [
-        ("terraform.tfvars", "a = 1".encode("utf-16"), "This is UTF-16. Save it as UTF-8. Its values are ignored"),
-        (".auto.tfvars", b"a = my secret", "Can't parse this file. Its values may be ignored"),
-        ("terraform.tfvars.json", b"{", "Can't parse this file. Its values may be ignored"),
+        ("terraform.tfvars", "a = 1".encode("utf-16"), ": This is UTF-16. Save it as UTF-8. Its values are ignored"),
+        (".auto.tfvars", b"a = my secret", ":1: Can't parse this value. The file's values may be ignored"),
+        ("terraform.tfvars.json", b"{", ":1: Invalid JSON. The file's values may be ignored"),
         ("terraform.tfvars.json", b"{}", None),
         ("terraform.tfvars", "\ufeffa = <<E\r\nx\r\nE\r\nb = [\r\n1,\r\n] # c".encode(), None),
     ],
@@ -261,7 +261,7 @@ def test_tfvars_that_can_not_be_read_are_named(splat_ls, name, content, reason):
     splat_ls.write({"a.tf": NEW, "b.tf": ""})
     Path(name).write_bytes(content)
     ran = splat_ls("check")
-    assert (ran.status, ran.err) == (0, f"warning: {name}: {reason}\n" if reason else "")
+    assert (ran.status, ran.err) == (0, f"warning: {name}{reason}\n" if reason else "")
 
 
 @pytest.mark.parametrize("command", ["check", "check --no-gitignore", "check b.tf", "fix"])

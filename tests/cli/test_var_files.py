@@ -44,20 +44,50 @@ def test_a_called_module_only_gets_the_values_if_it_is_named(splat_ls):
 
 @pytest.mark.parametrize("command", ["check", "fix", "explain var.on"])
 @pytest.mark.parametrize(
-    ("name", "cause"), [("missing", "No such file"), ("bad", "Can't parse"), ("main.tf", "This is a configuration")]
+    ("name", "cause"),
+    [("missing", ": No such file"), ("bad", ":1: Can't parse"), ("main.tf", ": This is a configuration")],
 )
 def test_an_invalid_file_is_an_error(splat_ls, command, name, cause):
     splat_ls.write({**FILES, "bad": "a = my secret"})
     ran = splat_ls(f"{command} --var-file {name}")
     assert (ran.status, ran.out) == (2, "")
-    assert f"{name}: {cause}" in ran.err
+    assert f"{name}{cause}" in ran.err
     assert "secret" not in ran.err
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "error"),
+    [
+        ("a.tfvars", "a = 1\non: true\nb = 2", "2: Expected `name = value`"),
+        ("a.tfvars", '# A comment\r\n"on" = true', "2: Expected `name = value`"),
+        ("a.tfvars", "a = 1\ntags {\n  b = 2\n}", "2: Expected `name = value`"),
+        ("a.tfvars", "a = 1\n}\non = true", "2: Expected `name = value`"),
+        ("a.tfvars", "on = true,\na = 1", "1: Can't parse this value"),
+        ("a.tfvars", "a = [\n  1\n  2\n]", "3: Can't parse this value"),
+        ("a.tfvars", "a = [\n", "1: Can't parse this value"),
+        ("a.tfvars", "on = true\non = false", "2: This variable is already set"),
+        ("a.tfvars", "on = yes", "1: References aren't allowed"),
+        ("a.tfvars", "domain = example.com", "1: References aren't allowed"),
+        ("a.json", '{\n"on": yes}', "2: Invalid JSON"),
+        ("a.json", "[]", "1: Expected a JSON object"),
+    ],
+)
+def test_an_error_names_its_line_and_cause(splat_ls, name, text, error):
+    splat_ls.write({**FILES, name: text})
+    ran = splat_ls(f"check --var-file {name}")
+    assert ran.status == 2
+    assert f"{name}:{error}" in ran.err
+
+
+def test_unusual_but_valid_values(splat_ls):
+    splat_ls.write({**FILES, "a.tfvars": "for = null\na = [for n in [1] : n]\n/* b */ on = true # c"})
+    assert splat_ls("check --var-file a.tfvars").status == 0
 
 
 def test_an_invalid_file_in_the_settings_is_a_warning(splat_ls):
     splat_ls.write({"main.tf": "", "bad": "a = my secret", ".splat-ls.toml": "var-files = ['bad']"})
     ran = splat_ls("check")
-    assert (ran.status, ran.err) == (0, "warning: bad: Can't parse this file. Its values may be ignored\n")
+    assert (ran.status, ran.err) == (0, "warning: bad:1: Can't parse this value. The file's values may be ignored\n")
 
 
 def test_explain_warns_of_invalid_settings(splat_ls):
