@@ -48,6 +48,8 @@ VALUES = {
         "[local.all[*].input, local.all[0].input]",
         "[for i, zone in var.zones : X[i].input]",
         "[for o in X : o.input]",
+        "[[for pos, o in X : [pos, o.input]], [for _, o in X : o.input]]",
+        "[[for n, o in X : n + 1], [for n, o in X : n == 0], { for n, o in X : var.zones[n] => o.input }]",
         "element(X, 0).input",
     ],
     HALF_KEYED: ["zipmap(var.zones, X.*.input)", "element(X[*].input, 0)"],
