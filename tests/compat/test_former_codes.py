@@ -1,8 +1,11 @@
-"""A hidden finding stays hidden after its code has changed from `splat-in-string` to `splat-index`."""
+"""Whatever hid a finding under its former code still hides it."""
 
 import json
 
 import pytest
+from click.testing import CliRunner
+
+from splat_ls.cli.app import cli
 
 HOSTS = 'variable "hosts" { type = list(object({ name = string })) }\n'
 LINE = 'output "o" { value = "id-${var.hosts[*].name[0]}" }'
@@ -39,14 +42,51 @@ def test_an_entry_goes_to_the_finding_that_still_has_its_code(splat_ls):
     assert finding["code"] == "splat-index"
 
 
+MODULE = """
+variable "hosts" { type = list(object({ name = string })) }
+resource "terraform_data" "m" { for_each = toset(["a"]) }
+"""
+
+
 @pytest.mark.parametrize(
-    ("options", "status"),
+    ("line", "former", "current"),
     [
-        ("--select splat-index", 1),
-        ("--ignore splat-in-string", 0),
-        ("--select splat-index --ignore splat-in-string", 0),
+        ('input = "id-${var.hosts[*].name[0]}"', "splat-in-string", "splat-index"),
+        ("input = [var.hosts[*].nmae]", "bracketed-splat", "unknown-attribute"),
+        ("for_each = var.hosts[*].nmae", "for-each-list", "unknown-attribute"),
+        ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),
+        ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
+        ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
     ],
 )
-def test_select_and_ignore(splat_ls, options, status):
-    splat_ls.write({"new/main.tf": HOSTS + LINE})
-    assert splat_ls(f"check new {options}").status == status
+def test_hidden_stays_hidden(tmp_path, line, former, current):
+    def codes(*options, comment=""):
+        (tmp_path / "main.tf").write_text(f'{MODULE}resource "terraform_data" "a" {{\n{line}{comment}\n}}\n')
+        result = CliRunner().invoke(cli, ["check", "--format=json", *options, str(tmp_path)], catch_exceptions=False)
+        return [finding["code"] for finding in json.loads(result.stdout)]
+
+    assert codes() == [current]
+    assert codes("--select", current) == [current]
+    assert codes("--ignore", "legacy-index") == [current]
+
+    assert codes("--ignore", former) == []
+    assert codes("--select", current, "--ignore", former) == []
+    assert codes(comment=f" # splat-ls: ignore[{former}]") == []
+    baseline = tmp_path / "baseline.json"
+    baseline.write_text(json.dumps([["main.tf", former, line, 0]]))
+    assert codes("--baseline", str(baseline)) == []
+    for severity in ("off", "hint"):
+        (tmp_path / ".splat-ls.toml").write_text(f'rules.{former} = "{severity}"\n')
+        assert codes() == []
+
+
+def test_better_inference_brings_no_finding_back(tmp_path):
+    text = """variable "sites" {
+      type    = map(object({ name = string }))
+      default = { a = { name = "a" } }
+    }
+    locals { names = [for site in var.sites : merge(site, {}).nmae] } %s
+    """
+    for comment, status in (("", 1), ("# splat-ls: ignore[fails-by-default]", 0)):
+        (tmp_path / "main.tf").write_text(text % comment)
+        assert CliRunner().invoke(cli, ["check", "--ignore=fails-by-default", str(tmp_path)]).exit_code == status
