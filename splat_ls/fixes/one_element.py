@@ -6,9 +6,10 @@ from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.replace import replace_node, without_brackets
+from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context, plain_splat
 from splat_ls.semantic.definitions import iterations
-from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block, likely_keys, own_keys
+from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.semantic.references import canonical, whole_block
 from splat_ls.syntax.nodes import Expression, For, Interpolation, Tuple, children
 
@@ -34,6 +35,9 @@ def likely_element(context: Context, collection: Expression, steps: str) -> Iter
         yield replace_node(context, f"{code}[0]{steps}")
     for key in likely_keys(context, collection):
         yield manual(replace_node(context, f"{code}[{key}]{steps}"))
+    block = whole_block(context, collection)
+    if block and block.repetition is Repetition.FOR_EACH and own_repetition(context, Repetition.FOR_EACH):
+        yield guess(replace_node(context, f"{code}[each.key]{steps}"), "if the keys match")
 
 
 def is_in_same_string(context: Context, code: str) -> bool:

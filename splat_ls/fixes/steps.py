@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix, alternative, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
@@ -32,6 +33,9 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield from _from_element(site, [own, innermost], steps)
         if not site.is_typo:
             yield from map(manual, _from_element(site, outer, steps))
+
+    if site.splat is None and site.name in attribute_names(site.failure.actual.each):
+        yield from own_element(context, prefix(node, at), steps)  # `local.sites.name` lacks a key.
 
     name = similar_attribute(site.failure.actual, site.name)
     if name and is_name(name):
@@ -68,7 +72,10 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     else:
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
-        yield replace_node(context, every)
+        for_all = replace_node(context, every)
+        if _counts_inner_list(site):
+            for_all = manual(for_all)
+        yield for_all
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:
@@ -76,6 +83,15 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if Kind.SET in site.failure.actual.type.kinds:
             yield replace_node(context, f"one({every})")
     yield first_element(context, collection, steps)
+
+
+def _counts_inner_list(site: ErrorSite) -> bool:
+    """Returns whether the code is like `length(var.hosts.nics)`. With `[*]`, it would count hosts, not NICs."""
+    consumer = site.context.consumer
+    if not isinstance(consumer, Call) or consumer.name != "length":
+        return False
+    node, at = site.position
+    return not apply_steps(site.failure.actual.each, node.steps[at:], site.context.scope).is_primitive
 
 
 def _is_search(node: Expression | None) -> bool:

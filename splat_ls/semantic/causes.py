@@ -15,9 +15,10 @@ from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
 from splat_ls.semantic.brackets import list_items, nests_by_mistake
-from splat_ls.semantic.context import AttributeContext, Context, splats
+from splat_ls.semantic.context import AttributeContext, Context, plain_splat, splats
 from splat_ls.semantic.defaults import default_errors
 from splat_ls.semantic.definitions import binding_iteration, upstream
+from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.semantic.key_problems import key_problem
 from splat_ls.semantic.map_splats import MapUse, map_use
 from splat_ls.semantic.messages import as_code
@@ -26,8 +27,9 @@ from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
 from splat_ls.splat.from_for import COUNTERS, mentions
+from splat_ls.splat.site import Role
 from splat_ls.splat.text import tokens_with_trivia
-from splat_ls.syntax.nodes import Conditional, For, IndexStep, Object, TemplateFor, Traversal, Tuple, Variable
+from splat_ls.syntax.nodes import Call, Conditional, For, IndexStep, Object, TemplateFor, Traversal, Tuple, Variable
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -37,6 +39,8 @@ ANY_VALUE: Final = "(_)"
 class CauseKind(Enum):
     REPORTED = "a mistake that has a finding of its own, such as `map[*]`"
     NESTED_LISTS = "a forgotten `flatten`"
+    NOT_EXPANDED = "a forgotten `...`"
+    OPTIONAL_INSTANCE = "a forgotten `one`"
     SWAPPED_VARIABLES = "`for value, key in …`"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
 
@@ -66,30 +70,28 @@ def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure that have no finding of their own, the most likely first."""
     parts = list(upstream(site.context))
-    detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object]
+    detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object, _not_expanded]
     expected = site.failure.expected
     if expected is None or not would_parse_strings(site.failure.actual, expected):
         detectors.append(_nested_lists)
     if site.kind is ErrorKind.MISSING_SPLAT:
         detectors.append(_loop_over_lists)
+    detectors.append(_optional_instance)
     for detect in detectors:
         for suspect in filter(None, map(detect, parts)):
             if site.is_repaired_by(suspect.context, suspect.repair):
                 yield suspect
 
 
-def is_first_failure(site: ErrorSite, cause: Cause, module: Module) -> bool:
-    """Returns whether no use that's nearer to a cause fails because of it."""
+def failures_of(cause: Cause, module: Module) -> Iterator[ErrorSite]:
+    """Yields the failures that a cause has in a module, nearest first."""
     origin = cause.context.attribute
     for placed in chain([origin.placed], affected_attributes(origin)):
         attribute = AttributeContext(module, placed)
-        for other in (*type_errors(attribute), *default_errors(attribute)):
-            if other.failure.operand is site.failure.operand and attribute.identity == site.attribute.identity:
-                return True
-            other_cause = cause_of(other, attribute)
-            if other_cause and other_cause.context.identity == cause.context.identity:
-                return False
-    return True  # The failure is in a test file.
+        for site in (*type_errors(attribute), *default_errors(attribute)):
+            other = cause_of(site, attribute)
+            if other and other.context.identity == cause.context.identity:
+                yield site
 
 
 def derives_from_mistake(context: Context) -> bool:
@@ -194,6 +196,38 @@ def _one_object(context: Context) -> Cause | None:
         return None
     message = f"{as_code(text_of(source))} is one object, so `for_each` iterates over its attributes"
     return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
+
+
+def _not_expanded(context: Context) -> Cause | None:
+    """Suspects `concat(lists)` and `coalesce(ids)`, which just return their only argument."""
+    match context.node:
+        case Call(name="coalesce" | "coalescelist" | "concat" | "setunion", arguments=(only,), expand=False) as call:
+            value = context.value(only)
+            takes_elements = call.name == "coalesce" or value.each.is_sequence
+            if value.is_sequence and takes_elements:
+                return Cause(CauseKind.NOT_EXPANDED, context, with_expansion(call, context.source_text))
+    return None
+
+
+def with_expansion(call: Call, text: str) -> str:
+    """Returns the code of a call with `...` after its last argument."""
+    end = call.arguments[-1].end
+    return f"{text[call.start : end]}...{text[end : call.end].removeprefix(',')}"
+
+
+def _optional_instance(context: Context) -> Cause | None:
+    """Suspects the local `id = aws_eip.nat[*].id`, if the block has one instance or none."""
+    if context.placed.blocks[0].type != "locals":
+        return None
+    whole = context
+    while isinstance(whole.consumer, Call) and whole.consumer.name == "sensitive":
+        whole = whole.outer.parent
+    splat = plain_splat(context)
+    if whole.consumer or splat is None or splat.role is not Role.LIST or not has_at_most_one(splat):
+        return None
+    if context.placed.attribute.name.endswith("s"):
+        return None  # `ids` is meant to be a list, so it's the reader that's wrong.
+    return Cause(CauseKind.OPTIONAL_INSTANCE, context, f"one({context.text})")
 
 
 def _nested_lists(context: Context) -> Cause | None:

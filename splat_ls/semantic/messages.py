@@ -8,6 +8,7 @@ from typing import Final
 from splat_ls.evaluate.conditional import INCONSISTENT
 from splat_ls.functions.signatures import signature
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.single_objects import is_assigned_block
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps, one_line
@@ -175,6 +176,8 @@ def _describe_mismatch(site: ErrorSite) -> str:
         return f"One result is {actual}, the other {expected}"
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
+    if is_assigned_block(context):
+        return f"{as_code(context.placed.attribute.name)} takes no object. A nested block is written without `=`"
     is_added = isinstance(context.consumer, Binary) and context.consumer.operator == "+"
     if is_added and failure.actual.type.kind is not Kind.BOOL:
         return f"`+` can't join {_noun(failure.actual.type)}s"

@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import Final
 
 from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.expected_type import expectation
+from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import from_for, is_over_one_value
-from splat_ls.syntax.nodes import Call, For, Traversal
-from splat_ls.value.type import Kind
+from splat_ls.syntax.nodes import Call, For, Object, Traversal
+from splat_ls.value.type import SCALARS, SEQUENCES, Kind
 from splat_ls.value.value import Value
 
 _LIST_FUNCTIONS: Final = frozenset(
@@ -48,3 +50,11 @@ def _is_used_as_list(context: Context) -> bool:
     if isinstance(context.consumer, Call):
         return context.consumer.name in _LIST_FUNCTIONS
     return context.is_for_each or context.consuming_loop is not None
+
+
+def is_assigned_block(context: Context) -> bool:
+    """Returns whether a node is like the value of `root_block_device = { … }`, as Terraform 0.11 allowed it."""
+    if not isinstance(context.node, Object) or context.consumer or called_name(context.placed):
+        return False
+    expected = expectation(context.module, context.placed).type
+    return bool(expected.kinds & SEQUENCES) and expected.member(0).kind not in SCALARS

@@ -73,6 +73,13 @@ def disks(for_each, line):
         ),
         (instance("for_each = toset(var.sites[*].name)"), "values(var.sites)[*].name"),
         (disks("var.names", "device_name = var.names"), "disk.value"),
+        (local('cidrsubnets("10.0.0.0/8", range(2, 4))'), 'cidrsubnets("10.0.0.0/8", range(2, 4)...)'),
+        (local("length(var.hosts.name)"), "var.hosts[*].name"),
+        (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),
+        (
+            local('{ a = { ami = "a" } }') + instance("for_each = local.value", "ami = local.value.ami"),
+            "each.value.ami",
+        ),
         (disks("var.names", "device_name = disk"), "disk.value"),
         (disks("var.any", "device_name = disk.name"), "disk.value.name"),
     ],
@@ -98,6 +105,10 @@ def test_applied(code, advice):
         (local("coalesce(aws_vpc.site[*].id...)"), "values(aws_vpc.site)[*].id"),
         (instance("count = 3", "security_groups = [aws_subnet.b.id]"), "aws_subnet.b[count.index].id"),
         (local('other_thing.site[*].id["a"]'), 'values(other_thing.site)[*].id["a"]'),
+        (
+            local("[for o in var.hosts : { ips = [o.name] }]") + "locals { n = length(local.value.ips) }",
+            "local.value[*].ips",
+        ),
         (local("length(aws_eip.off.id)"), "aws_eip.off[*].id"),
         (local("[for o in var.hosts : o if o.up]") + 'output "a" { value = local.value.name }', "local.value[*].name"),
         (instance("for_each = var.sites", "unlisted = [other_thing.site[*].id]"), "values(other_thing.site)[*].id"),
@@ -126,6 +137,7 @@ def test_left_to_the_author(code, advice):
         (local("var.on ? aws_subnet.b[0].id : aws_subnet.a[*].id"), ["only the first", "both as lists"]),
         (local("alltrue([for host in var.hosts : var.names])"), []),
         (instance("root_block_device = { volume_size = length(var.names) }"), []),
+        (instance("for_each = var.sites", "ami = aws_vpc.named.id"), ["if the keys match"]),
         (local("keys(aws_subnet.a)"), []),
         (local("max(var.hosts[*].name)"), []),
         (local("zipmap(aws_subnet.a[*].tags, aws_subnet.a[*].id)"), []),
@@ -154,3 +166,31 @@ def test_fix_that_uncovers_another_fault():
     finding = only_finding(pools + instance("for_each = toset(terraform_data.pool[*].input)"))
     assert finding.replacement == "values(terraform_data.pool)[*].input"
     assert finding.best_fix is None
+
+
+@pytest.mark.parametrize(
+    ("theirs", "ours", "is_advised"),
+    [
+        ("{ for k, v in var.sites : k => v if var.on }", "var.sites", True),
+        ("{ for o in var.hosts : o.name => o }", "{ for host in var.hosts : host.name => 1 if host.up }", True),
+        ('toset(["a", "b"])', "{ a = 1, c = 2 }", True),
+        ("{ for o in var.sites : o.name => o }", "{ for o in var.sites : o.net => o }", False),
+        ("{ for o in var.sites : upper(o.name) => o }", "{ for o in var.sites : lower(o.name) => o }", False),
+    ],
+)
+def test_own_key_of_a_similar_block(theirs, ours, is_advised):
+    other = f'resource "aws_vpc" "other" {{ for_each = {theirs} }}\n'
+    finding = only_finding(other + instance(f"for_each = {ours}", "ami = aws_vpc.other.id"))
+    assert finding.replacement == ("aws_vpc.other[each.key].id" if is_advised else None)
+    assert finding.best_fix is None
+
+
+@pytest.mark.parametrize(
+    ("argument", "message"),
+    [
+        ("root_block_device", "takes no object. A nested block is written without `=`"),
+        ("security_groups", "takes a set, not an object"),
+    ],
+)
+def test_object_for_a_list(argument, message):
+    assert only_finding(instance(f"{argument} = {{ iops = var.any }}")).message == f"`{argument}` {message}"

@@ -39,9 +39,17 @@ DISKS = """resource "aws_instance" "web" {
   }
 }
 """
+SWITCH = 'resource "terraform_data" "s" { count = length(var.hosts) > 0 ? 1 : 0 }\n'
 CAUSES = {
     "pairs = flatten([for team": PAIRS + MEMBERS,
     "flatten([for team": MEMBERS + PAIRS,
+    "concat(values(var.teams)...)": """locals { users = concat(values(var.teams)) }
+      output "a" { value = join(",", local.users) } # here""",
+    "coalesce(var.hosts[*].name...)": "locals { a = upper(coalesce(var.hosts[*].name)) } # here",
+    "id = sensitive(one(": SWITCH
+    + """locals { id = sensitive(terraform_data.s[*].id) }
+      output "a" { value = upper(local.id) } # here
+      output "b" { value = "id-${local.id}" }""",
     "for key, site in": """resource "terraform_data" "site" {
       for_each = { for site, key in var.sites : key => site } # here
       input    = [each.value.name, each.value.size]
@@ -142,3 +150,26 @@ def test_brackets_in_a_block_that_is_off_by_default():
       security_groups = ["${local.ids}"]
     }"""
     assert [finding.code for _, finding in findings_of({"main.tf": text})] == ["bracketed-splat"]
+
+
+@pytest.mark.parametrize(("name", "other_use"), [("ids", "1"), ("id", 'concat(local.id, ["a"])')])
+def test_a_list_of_an_optional_instance_that_is_wanted(name, other_use):
+    code = (
+        f'locals {{ {name} = terraform_data.s[*].id }}\nlocals {{ a = ["in ${{local.{name}}}" == "", {other_use}] }}\n'
+    )
+    ((_, finding),) = findings_of({"main.tf": MODULE + SWITCH + code})
+    assert finding.replacement == f'join(", ", local.{name})'
+
+
+@pytest.mark.parametrize(
+    ("later_use", "severity"),
+    [
+        ("local.pairs[0].user", "error"),
+        ('try(local.pairs[0].user, "")', "warning"),
+        ("[for pair in local.pairs : pair.user]", "warning"),
+    ],
+)
+def test_the_finding_is_as_severe_as_the_worst_use(later_use, severity):
+    uses = f"locals {{ a = [for pair in local.pairs : pair.team] }}\nlocals {{ b = {later_use} }}\n"
+    ((_, finding),) = findings_of({"main.tf": MODULE + PAIRS + uses})
+    assert finding.severity.value == severity
