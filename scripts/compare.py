@@ -133,7 +133,9 @@ def _hunks(patch: str) -> Iterator[str]:
         number = 0  # In the old text.
         hunk = ""
         for line in lines:
-            if line.startswith(("-", "+", "\\")):
+            if line.startswith("\\"):
+                continue  # "No newline at end of file"
+            if line.startswith(("-", "+")):
                 hunk = hunk or f"{path.rstrip()}:{number}"
                 hunk += f"\n    {line}"
             elif hunk:

@@ -9,7 +9,7 @@ import pytest
 
 from scripts.compare import WORKING_TREE
 
-CODE = "locals {\n  a = var.x.*.id\n\n  b = var.x.0\n}\n"
+CODE = "locals {\n  a = var.x.*.id\n\n  b = var.x.0\n}"
 
 
 @pytest.fixture
