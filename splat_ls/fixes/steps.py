@@ -10,6 +10,7 @@ from splat_ls.fixes.one_element import first_element, likely_element, own_elemen
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.semantic.instance_keys import is_nested_block
+from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.semantic.typos import attribute_names, similar_attribute
@@ -34,8 +35,8 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if not site.is_typo:
             yield from map(manual, _from_element(site, outer, steps))
 
-    if site.splat is None and site.name in attribute_names(site.failure.actual.each):
-        yield from own_element(context, prefix(node, at), steps)  # `local.sites.name` lacks a key.
+    if skipped := skipped_key(site):
+        yield from own_element(context, skipped.collection, skipped.steps)
 
     name = similar_attribute(site.failure.actual, site.name)
     if name and is_name(name):

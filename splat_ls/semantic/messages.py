@@ -8,6 +8,7 @@ from typing import Final
 from splat_ls.evaluate.conditional import INCONSISTENT
 from splat_ls.functions.signatures import signature
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.single_objects import is_assigned_block
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite
 from splat_ls.splat.site import Role
@@ -65,6 +66,9 @@ def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
     failure = site.failure
     node = failure.node
+    if skipped := skipped_key(site):
+        collection = as_code(site.context.one_line_of(skipped.collection))
+        return f"{collection} is a map, so it needs a key before {as_code(skipped.name)}"
     if site.step:
         return _describe_step(site)
     if failure.kind is FailureKind.TYPE:
