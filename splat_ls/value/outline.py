@@ -57,10 +57,15 @@ class Group:
 
 
 def in_call(function: str, argument: Outline) -> Outline:
-    """Returns `function(argument)`, which takes no more lines than the argument."""
-    if isinstance(argument, str):
-        return f"{function}({argument})"
-    return replace(argument, opener=f"{function}({argument.opener}", closer=f"{argument.closer})")
+    """Returns `function(argument)`."""
+    return enclosed(f"{function}(", argument, ")")
+
+
+def enclosed(before: str, inner: Outline, after: str) -> Outline:
+    """Returns an outline with text around it, which takes no extra lines."""
+    if isinstance(inner, str):
+        return before + inner + after
+    return replace(inner, opener=before + inner.opener, closer=inner.closer + after)
 
 
 def single_line(outline: Outline, width: int) -> str:
