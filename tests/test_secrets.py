@@ -90,6 +90,8 @@ USES = [
     "[for o in [{ a = local.s, b = 1 }] : o.a]",
     "[for o in tolist([null, local.s]) : o if o == null]",
     "[for o in [1] : try(var.word.a, local.s)]",
+    "[for o in var.word : merge(local.s, { a = local.s })]",
+    '"%{ for k, v in local.s }${k}%{ endfor }"',
     "local.use_1[0]",
     "terraform_data.keyed[0].id",
     "{ for k, o in terraform_data.keyed : k => 1 }",

@@ -20,7 +20,10 @@ _RESULTS: Final = {
     "compact": "The list without empty strings and nulls",
     "concat": "One list with the elements of all arguments, in order",
     "distinct": "The list without duplicates",
+    "element": "The element at that index, which wraps around at the end. Fails if the list is empty",
+    "merge": "The entries of all arguments together. If a key repeats, the last one wins",
     "toset": "A set of the elements, without duplicates or order",
+    "zipmap": "A map from each element of the first list to the one at the same position in the second",
 }
 """The sentences that don't depend on the arguments."""
 

@@ -45,7 +45,10 @@ def explain(context: Context) -> Explanation | None:
         return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
     if caveat := find_caveat(context):
         explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
-    return replace(explanation, shape=shape_of(context))
+    shape = shape_of(context)
+    if explanation.sentence and shape.type in ("list(any)", "map(any)"):
+        shape = replace(shape, type=None)  # The sentence says as much.
+    return replace(explanation, shape=shape)
 
 
 def meaning(context: Context) -> Explanation | None:

@@ -9,12 +9,13 @@ from functools import cached_property
 from itertools import pairwise
 from typing import Final
 
-from splat_ls.ide.wording import each_element_of, elements, key_noun, of_path, value_noun
+from splat_ls.ide.element_origin import nonempty_branch
+from splat_ls.ide.wording import each_element_of, elements, key_noun, of_path, path_code, quoted_source, value_noun
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.messages import as_code, short_code
+from splat_ls.semantic.messages import short_code
 from splat_ls.splat.from_for import mentions, steps_from
 from splat_ls.splat.loop_variables import element_noun
-from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, Variable, unwrap
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, unwrap
 
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
 """A name that's probably a singular noun: `subnet` or `node_pool`, but not `v`, `cfg`, `members` or `enabled`."""
@@ -40,22 +41,19 @@ class _Loop:
 
     @cached_property
     def own_noun(self) -> str | None:
-        """The author's word for an element: that of `for host in x`, or else that of `for k, v in var.hosts`."""
+        """The author's word for an element, as in `for host in x` or `for ssh_key in var.keys`.
+
+        The source's name alone doesn't tell: each element of `local.group_labels` may be a whole map of labels.
+        """
         name = self.node.value_name
-        from_source = element_noun(self.node.source, self.context.scope.bound)
-        if name == from_source or _is_noun(name):
+        singular = element_noun(self.node.source, self.context.scope.bound)
+        if singular and len(name) > 2 and singular.startswith(name):
+            return _as_words(singular)  # `for dest in var.destinations`
+        if _is_noun(name) or name.rpartition("_")[2] == singular:
             return _as_words(name)
         if elements(self.context, self.node.source).name == "instance":
             return "instance"
-        if self.source.value().each.is_sequence:
-            return None  # If `var.members` is a map of lists, an element isn't a member.
-        if from_source is None or from_source == "key":
-            return None  # For `var.keys`, nobody would understand "each key's key".
-        return _as_words(from_source)
-
-    @property
-    def noun(self) -> str:
-        return self.own_noun or "element"
+        return None
 
     @property
     def key_noun(self) -> str:
@@ -65,16 +63,33 @@ class _Loop:
     def each(self) -> str:
         """`each host`, `each of the 3 instances`, or ``each element of `var.iam` ``."""
         found = elements(self.context, self.node.source)
-        if self.noun == found.name == "instance" and found.count and self.node.condition is None:
+        if self.own_noun == found.name and self.node.condition is None:
             return found.each
         return f"each {self.own_noun}" if self.own_noun else each_element_of(self.source)
+
+    @property
+    def is_named(self) -> bool:
+        """Whether there's a better phrase than a bare "each element"."""
+        return bool(self.own_noun or quoted_source(self.source))
+
+    @property
+    def is_opaque(self) -> bool:
+        """Whether all there is to say about the body is "a value": it has no type, and is too long to quote."""
+        return value_noun(self.body) == "value" and not self.part(self.node.body) and not _body_code(self)
 
     def path_to(self, node: Expression) -> str | None:
         """Returns the steps from the element to a node: `.id` for `o.id`, nothing for `o`, None for other code."""
         path = steps_from(unwrap(node), self.node, self.context.source_text)
-        if path is None or path == "[*]" or (path and not short_code(path)):
-            return None
+        if path == "[*]":
+            return None  # `o[*]` wraps the element, and reads no part of it.
         return path
+
+    def part(self, node: Expression) -> str | None:
+        """Names the part of an element that a node is: `` `id` `` for `v.id`, `key` for `k`. None for other code."""
+        if self.is_key_variable(node):
+            return self.key_noun
+        path = self.path_to(node)
+        return path_code(path) if path else None
 
     def is_key_variable(self, node: Expression) -> bool:
         inner = unwrap(node)
@@ -84,7 +99,7 @@ class _Loop:
         return any(mentions(node, name) for name in self.node.names)
 
     def code(self, node: Expression) -> str | None:
-        return short_code(self.context.one_line_of(node))
+        return short_code(self.context.one_line_of(unwrap(node)))
 
 
 def loop_sentence(context: Context, node: For) -> str:
@@ -107,7 +122,7 @@ def flattened_sentence(argument: Context) -> str | None:
         return None
     innermost = loops[-1]
     result = innermost.body.value()
-    if not (result.is_single or result.is_map):
+    if not (result.is_primitive or result.is_map):
         return None  # If the body is a list, it's flattened as well, so there isn't one result for each element.
     if innermost.path_to(innermost.node.body) is not None:
         return f"One list with {_results(loops)}{_filter(loops)}"
@@ -122,14 +137,28 @@ def merged_sentence(argument: Context) -> str | None:
     return f"One map with an entry for {_each(loops)}{_filter(loops)}"
 
 
+def entries_phrase(context: Context, node: For) -> str:
+    """Says what a loop has a result for: ``each host, keyed by its `name`, if `host.public` ``."""
+    loop = _Loop(context, node)
+    phrase = loop.each + _keyed_by(loop)
+    if node.condition is None:
+        return phrase
+    code = loop.code(node.condition)
+    return f"{phrase}, if {code}" if code else phrase + _FILTERED
+
+
 def _list_sentence(loop: _Loop) -> str:
     loops = _nested_loops(loop.context)
-    if len(loops) == 1:
-        if _is_opaque(loop):
-            return ""
-        return f"A list with {_results(loops)}{_filter(loops)}"
-    inner_kinds = " of ".join("maps" if inner.node.braces else "lists" for inner in loops[1:])
-    return f"A list of {inner_kinds}, with {_results(loops)}{_filter(loops)}"
+    if len(loops) > 1:
+        inner_kinds = " of ".join("maps" if inner.node.braces else "lists" for inner in loops[1:])
+        if loops[-1].node.grouping:
+            inner_kinds += " of lists"
+        return f"A list of {inner_kinds}, with {_results(loops)}{_filter(loops)}"
+    if loop.node.condition and loop.path_to(loop.node.body) == "":
+        return f"A list with {_subset(loop, loop.node.condition, noun='elements')}"
+    if loop.is_opaque and not loop.node.condition:
+        return ""
+    return f"A list with {_results(loops)}{_filter(loops)}"
 
 
 def _grouping_sentence(loop: _Loop, key: Expression) -> str:
@@ -139,46 +168,61 @@ def _grouping_sentence(loop: _Loop, key: Expression) -> str:
 
 
 def _map_sentence(loop: _Loop, key: Expression) -> str:
-    condition = _filter([loop])
-    key_path = loop.path_to(key)
-    if loop.is_key_variable(key):
-        if loop.node.condition and loop.path_to(loop.node.body) == "" and loop.key_noun == "key":
-            return _subset_sentence(loop, loop.node.condition)
-        if loop.node.key_name == loop.noun and loop.path_to(loop.node.body) != "":
-            # In `for port, v in var.ports : port => v.subnet`, the port is the key.
-            return f"A map from each {loop.noun} to {_map_value(loop)}{condition}"
-        return f"A map from each {loop.noun}'s {loop.key_noun} to {_map_value(loop)}{condition}"
-    if key_path == "":
+    condition = loop.node.condition
+    keeps_keys = loop.is_key_variable(key) and loop.key_noun == "key"
+    keeps_values = loop.path_to(loop.node.body) == ""
+    if keeps_keys and keeps_values and condition:
+        return f"A map with {_subset(loop, condition, noun='entries')}"
+    if keeps_values and not loop.is_named and not loop.code(key):
+        return ""  # "A map with each element"
+    return f"A map {_mapping(loop, key)}{_filter([loop])}"
+
+
+def _mapping(loop: _Loop, key: Expression) -> str:
+    """Describes the keys and values of a map: ``from each host's `name` to its `ip` ``."""
+    if loop.is_opaque:
+        return f"with an entry for {loop.each}{_keyed_by(loop)}"
+    if loop.path_to(key) == "":
         value = "itself" if loop.path_to(loop.node.body) == "" else _map_value(loop)
-        return f"A map from {loop.each} to {value}{condition}"
-    if key_path:
-        return f"A map from each {loop.noun}'s {_path_code(key_path)} to {_map_value(loop)}{condition}"
-    if code := loop.code(key):
-        return f"A map with {_results([loop])}, keyed by {code}{condition}"
-    return f"A map with an entry for {loop.each}{condition}"
+        return f"from {loop.each} to {value}"
+    part = loop.part(key)
+    if part and loop.own_noun:
+        return f"from each {loop.own_noun}'s {part} to {_map_value(loop)}"
+    return f"with {_results([loop])}{_keyed_by(loop)}"
 
 
-def _subset_sentence(loop: _Loop, condition: Expression) -> str:
-    """Describes `{ for k, v in x : k => v if … }`."""
-    source = loop.code(loop.node.source)
-    entries = f"entries of {source}" if source else "entries"
+def _keyed_by(loop: _Loop) -> str:
+    """Returns the clause about the keys that a loop gives its results, if it has any that are short enough."""
+    key = loop.node.key
+    if key is None:
+        return ""
+    part = loop.part(key)
+    if part == "key":
+        return ", under the same key"
+    if part:
+        return f", keyed by its {part}"
+    code = loop.code(key)
+    return f", keyed by {code}" if code else ""
+
+
+def _subset(loop: _Loop, condition: Expression, noun: str) -> str:
+    """Describes a loop that only filters: `[for o in x : o if …]` or `{ for k, v in x : k => v if … }`."""
+    source = quoted_source(loop.source)
+    members = f"{noun} of {source}" if source else noun
     if not loop.is_used_in(condition):
-        return f"A map with all {entries}{_filter([loop])}"
+        return f"all {members}{_filter([loop])}"
     if code := loop.code(condition):
-        return f"A map with only the {entries} where {code}"
-    return f"A map with only the {entries} that pass the filter"
+        return f"only the {members} where {code}"
+    return f"only the {members} that pass the filter"
 
 
 def _map_value(loop: _Loop) -> str:
     """Describes the body of a loop whose element has just been named: ``its `id` ``, `an object`."""
     body = loop.node.body
-    path = loop.path_to(body)
-    if path == "":
-        return f"that {loop.noun}"
-    if path:
-        return f"its {_path_code(path)}"
-    if loop.is_key_variable(body):
-        return f"its {loop.key_noun}"
+    if loop.path_to(body) == "":
+        return f"that {loop.own_noun}"
+    if part := loop.part(body):
+        return f"its {part}"
     if code := _body_code(loop):
         return code
     noun = value_noun(loop.body)
@@ -210,7 +254,7 @@ def _each(loops: Sequence[_Loop]) -> str:
         elif inner.own_noun:
             phrase += f" of {_each_owner(outer)}"
         else:
-            phrase += f" in {_each_owner(outer)}"
+            phrase += f", for {_each_owner(outer)}"  # A second "of" would seem to be about the inner source.
     return phrase
 
 
@@ -247,36 +291,15 @@ def _nested_loops(context: Context, through: str | None = None) -> list[_Loop]:
             return [_Loop(context, node)]
         case For():
             loop = _Loop(context, node)
-            return [loop, *_nested_loops(_nonempty_branch(loop.body), through)]
+            return [loop, *_nested_loops(nonempty_branch(loop.body), through)]
         case Call(name=name, arguments=(argument,), expand=False) if name == through:
             return _nested_loops(context.inside(argument).unwrapped, through)
     return []
 
 
-def _nonempty_branch(body: Context) -> Context:
-    match body.node:
-        case Conditional(yes=yes, no=no) if _is_empty_literal(no):
-            return body.inside(yes).unwrapped
-        case Conditional(yes=yes, no=no) if _is_empty_literal(yes):
-            return body.inside(no).unwrapped
-    return body
-
-
-def _is_empty_literal(node: Expression) -> bool:
-    inner = unwrap(node)
-    return isinstance(inner, Tuple | Object) and not inner.items
-
-
 def _body_code(loop: _Loop) -> str | None:
     """Returns a body that's short enough to quote. An object isn't quoted, since the type lists its attributes."""
     return None if isinstance(loop.body.node, Object) else loop.code(loop.node.body)
-
-
-def _is_opaque(loop: _Loop) -> bool:
-    """Returns whether there's no more to say about a list than "one value for each element"."""
-    if loop.node.condition or loop.path_to(loop.node.body) is not None:
-        return False
-    return not _body_code(loop) and not loop.body.value().type.kinds
 
 
 def _is_noun(name: str) -> bool:
@@ -285,7 +308,3 @@ def _is_noun(name: str) -> bool:
 
 def _as_words(name: str) -> str:
     return " ".join(word.upper() if word in _ACRONYMS else word for word in name.split("_"))
-
-
-def _path_code(path: str) -> str:
-    return as_code(path.removeprefix("."))

@@ -114,7 +114,7 @@ def _subject(context: Context, finding: Finding) -> Context | None:
 
 def _makes_fail(site: ErrorSite, context: Context) -> bool:
     """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
-    if context.value().error:
+    if isinstance(context.node, Expression) and context.value().error:
         return True
     failing = context.attribute.context_of(site.failure.node)
     between = failing.parents[len(context.parents) :]

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Final
 
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.syntax.nodes import Call, For, unwrap
-from splat_ls.value.outline import Outline, in_call
-from splat_ls.value.shown import Detail, may_show, type_outline, value_outline
+from splat_ls.value.outline import Outline
+from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
-
-_VAGUE_TYPES: Final = frozenset({"any", "list(any)", "map(any)"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,7 +24,7 @@ class Shape:
 def shape_of(context: Context) -> Shape:
     """Returns the type of a node, and the one of its two values that says more."""
     type_: Outline | None = type_of(context)
-    if str(type_) in _VAGUE_TYPES:
+    if type_ == "any":
         type_ = None
     value = telling_value(context)
     default = telling_default(context)
@@ -37,10 +34,10 @@ def shape_of(context: Context) -> Shape:
 
 
 def type_of(context: Context) -> Outline:
-    """Returns the type of a node. That of a secret is always redacted as a whole."""
+    """Returns the type of a node."""
     value = context.value()
-    if _builds_map(context) and may_show(value, Detail.TYPE):
-        return in_call("map", type_outline(value.each))
+    if _builds_map(context):
+        return map_type_outline(value)
     return type_outline(value)
 
 

@@ -9,16 +9,17 @@ from typing import Final
 from splat_ls.ide.shape import type_of
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.instance_keys import is_switch
-from splat_ls.semantic.messages import as_code, short_code
-from splat_ls.semantic.references import exact_address, whole_block
+from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import COUNTERS
-from splat_ls.syntax.nodes import Call, Expression, unwrap
+from splat_ls.syntax.nodes import AttributeStep, Call, Expression, Traversal, Variable, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
 
 _ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
+_MAX_SOURCE: Final = 72
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
 
 
@@ -56,16 +57,22 @@ def public_length(value: Value) -> int | None:
     return value.length if value.is_complete and may_show(value, Detail.KEYS) else None
 
 
-def each_element_of(source: Context, fallback: str | None = None) -> str:
-    """Returns ``each element of `var.zones` ``. `fallback` names a source that can't be quoted."""
-    assert isinstance(source.node, Expression)
-    each = f"each {elements(source, source.node).name}"
-    if address := exact_address(source.node):
-        return f"{each} of {code_span(address)}"
-    name = fallback
-    if may_show(source.value(), Detail.TYPE):  # Otherwise, the code might be `[sensitive("…")]`.
-        name = short_code(source.text) or fallback
-    return f"{each} of {name}" if name else each
+def each_element_of(source: Context) -> str:
+    """Returns ``each element of `var.zones` ``, or just `each element` if the source can't be quoted."""
+    each = f"each {elements(source, source.expression).name}"
+    code = quoted_source(source)
+    return f"{each} of {code}" if code else each
+
+
+def quoted_source(source: Context) -> str | None:
+    """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
+    code = source.one_line_of()
+    match source.node:
+        case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
+            return code_span(code)  # `var.cluster.pools` is only a name.
+    if len(code) > _MAX_SOURCE or not may_show(source.value(), Detail.TYPE):
+        return None  # `[sensitive("…")]`
+    return code_span(code)
 
 
 def key_noun(source: Value, name: str | None = None) -> str:
@@ -90,9 +97,15 @@ def value_noun(context: Context) -> str:
 
 def of_path(path: str) -> str:
     """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
+    article = "the " if _ONE_NAME.fullmatch(path) else ""
+    return f"{article}{path_code(path)} of"
+
+
+def path_code(path: str) -> str:
+    """Returns steps as code in a sentence. Both `.id` and `["id"]` are `id`."""
     if name := _ONE_NAME.fullmatch(path):
-        return f"the {as_code(name[1] or name[2])} of"
-    return f"{as_code(path.removeprefix('.'))} of"
+        return code_span(name[1] or name[2])
+    return as_code(path.removeprefix("."))
 
 
 def ordinal(index: int | None) -> str | None:

@@ -114,7 +114,7 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 [for s in local.null_ : s.id]            # Fails: `local.null_` is null
 [for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`. Probably meant:
 [for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae` (the fallback always wins). Probably meant:
-[for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each hole
+[for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each element of `local.holes`
 
 terraform_data.only[*].id                # A list with the `id` of the only instance
 terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
@@ -136,8 +136,26 @@ values(terraform_data.keyed)[*].id       # All instances, in the order of their 
 values(var.users)[*].mail                # The values of the map, in the order of its keys
 """
 LOOPS = """
-[for o in var.hosts : o.name]
+[for host in var.hosts : host.name]
 A list with the `name` of each host
+
+[for item in var.group_labels : keys(item)]
+A list with `keys(item)` for each element of `var.group_labels`
+
+[for l in var.group_labels : keys(l)]
+A list with `keys(l)` for each element of `var.group_labels`
+
+[for dest in var.destinations : dest.ip]
+A list with the `ip` of each destination
+
+[for public_ip in var.ips : public_ip.id]
+A list with the `id` of each public IP
+
+[for zone in var.zones : zone if zone != "a"]
+A list with only the elements of `var.zones` where `zone != "a"`
+
+{ for host in var.any : host["name"] => lookup(host, "a key that is too long to quote", null) }
+A map with an entry for each host, keyed by its `name`
 
 [for o in terraform_data.web : o.id]
 A list with the `id` of each of the 3 instances
@@ -182,7 +200,7 @@ A map of lists, grouped by `host.name`, with the `nics` of each host
 A map from each instance's key to its `id`
 
 { for k, v in var.keys : k => v.id }
-A map from each element's key to its `id`
+A map with the `id` of each element of `var.keys`, under the same key
 
 { for i, zone in var.zones : zone => i }
 A map from each zone to its position
@@ -288,7 +306,7 @@ def test_loop_sentences_start_with_the_result(example):
 
 
 def test_no_sentence_is_better_than_an_empty_one():
-    assert said('[for o in var.any : lookup(o, "a key that is too long to quote", null)]', 1) is None
+    assert said('[for o in var.any : lookup(o, "a key that is too long to quote", null)]', 1) == ""
 
 
 def test_probably_meant_keeps_the_order_like_the_fix():

@@ -95,21 +95,23 @@ HOVERS = {
     "$0toset(": "A set of the elements, without duplicates or order\nType: set(number)",
     "$0compact(": "The list without empty strings and nulls\nType: list(string)\nBy default: []",
     "$0for_each = { for subnet": 'The keys of the instances\nBy default: ["dev-app", "prod-db"]',
-    "$0for_each = { for i": "One instance for each element\nType: map(object({ size = number }))",
+    "$0for_each = { for i": "One instance for each disk, keyed by its position\nType: map(object({ size = number }))",
     "name = each.$0value": 'The instance\'s key, which is one of these\nValue: ["a"]',
     "each.$0key": 'The instance\'s key, which is one of these\nBy default: ["dev-app", "prod-db"]',
-    "$0each.value.vpc": "Each element of `for_each`\nType: object({ key = string, vpc = string })",
-    "each.value.$0vpc": "The `vpc` of each element of `for_each`\nType: string",
-    "$0for_each = var.disks": "One `ebs_block_device` block for each element\nType: list(object({ size = number }))",
+    "$0each.value.vpc": "An element of `local.subnets`\nType: object({ key = string, vpc = string })",
+    "each.value.$0vpc": "The `vpc` of an element of `local.subnets`\nType: string",
+    "$0for_each = var.disks": (
+        "One `ebs_block_device` block for each element of `var.disks`\nType: list(object({ size = number }))"
+    ),
     "device.$0value": "Each element of `var.disks`\nType: object({ size = number })",
     "device.$0key": "The position of each element of `var.disks`\nType: number",
     '$0for_each = ["dev"]': 'Fails: `for_each` requires a map or a set of strings. Probably meant:\ntoset(["dev"])',
     "path     = each.$0key": 'The key of each element of `["dev"]`\nType: string',
-    "$0for_each    = var.on": "The keys of the instances\nBy default: []",
-    "description = each.$0key": "The key of each element of `var.on ? var.networks : {}`\nType: string",
+    "description = each.$0key": "The key of each element of `var.networks`\nType: string",
     "$0flatten(toset": "A list with the elements of the set: there are no lists in it\nType: list(number)",
     "$0for network, v": (
-        "A map from each network to its `public`\nType: map(bool)\nBy default: { dev = true, prod = false }"
+        "A map with the `public` of each element of `var.networks`, under the same key\n"
+        "Type: map(bool)\nBy default: { dev = true, prod = false }"
     ),
     "$0count = 2": "2 instances",
     "$0count = var.on": "No instances by default",
@@ -167,13 +169,14 @@ def test_text_from_the_code_stays_text(markup, padding):
 locals {
   rows  = flatten([for o in [{ @ = @ }] : [for p in [@] : { @ = o[@] } if p == @]])
   byKey = { for row in local.rows : row[@] => row }
+  text  = "%{ for o in [@] }${o}%{ endfor }"
   other = [{ for o in [1] : @ => @ }, join(@, local.rows[*][@]), [for o in @.b : o]]
 }
 resource @ "a" {
   for_each = local.byKey
   name     = [each.key, each.value[@]]
   dynamic @ {
-    for_each = [@]
+    for_each = var.a == @ ? [@] : []
     iterator = it
     content { name = it.value }
   }

@@ -1,0 +1,106 @@
+"""Explains what repeats a block or a text: `count`, `for_each` and `%{ for }`."""
+
+from __future__ import annotations
+
+from splat_ls.ide.element_origin import nonempty_branch, only_element
+from splat_ls.ide.explanation import Explanation
+from splat_ls.ide.loop_sentence import entries_phrase
+from splat_ls.ide.mistake import find_for_each_mistake, find_mistake
+from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, shape_of
+from splat_ls.ide.wording import each_element_of, public_length, quoted_source
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.instances import ANY_OBJECT, repeated
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Conditional, For, TemplateFor, unwrap
+from splat_ls.text.markup import code_span
+from splat_ls.value.outline import Outline
+from splat_ls.value.shown import Detail, may_show, value_outline
+from splat_ls.value.value import string_value, tuple_value
+
+
+def explain_count(count: Context) -> Explanation | None:
+    """Returns the number of instances for any caller, or else that by default."""
+    if number := _number_of_instances(count):
+        return Explanation(number)
+    number = _number_of_instances(count.by_default)
+    if number and not is_empty_for_lack_of_input(count):
+        return Explanation(f"{number} by default")
+    return None
+
+
+def explain_for_each(for_each: Context) -> Explanation:
+    """Returns the keys of a block's instances, or else what it has an instance for."""
+    if mistake := find_for_each_mistake(for_each):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+    if keys := instance_keys(for_each):
+        return Explanation("The keys of the instances", shape=keys)
+    return Explanation(_how_many("instance", for_each), shape=Shape(type=shape_of(for_each).type))
+
+
+def explain_dynamic_block(for_each: Context) -> Explanation:
+    """Returns what a `dynamic` block is repeated for."""
+    name = code_span("".join(for_each.placed.blocks[-1].labels))
+    shape = shape_of(for_each)
+    if for_each.by_default.value().length == 0:
+        shape = Shape(type=shape.type)  # The sentence already says what `[]` would.
+    return Explanation(_how_many(f"{name} block", for_each), shape=shape)
+
+
+def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
+    """Returns what a `%{ for }` repeats its text for, and how often."""
+    source = context.inside(loop.source).unwrapped
+    if mistake := find_mistake(context):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+    sentence = f"The text up to `endfor`, once for {each_element_of(source)}"
+    if count := public_length(source.value()):
+        return Explanation(f"{sentence} ({count} in all)")
+    if count := public_length(source.by_default.value()):
+        return Explanation(f"{sentence} ({count} by default)")
+    return Explanation(sentence)
+
+
+def instance_keys(for_each: Context) -> Shape | None:
+    """Returns the keys for any caller, or else those by default. None if there are none to list."""
+    if keys := _known_keys(for_each):
+        return Shape(value=keys)
+    if keys := _known_keys(for_each.by_default):
+        return Shape(default=keys)
+    return None
+
+
+def _known_keys(for_each: Context) -> Outline | None:
+    keys = repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each.value()).names
+    if not keys:
+        return None
+    return value_outline(tuple_value(map(string_value, keys)))
+
+
+def _how_many(noun: str, for_each: Context) -> str:
+    """Returns a sentence like ``One instance for each host, or none if `var.create` is false. None by default``."""
+    if public_length(for_each.value()) == 0:
+        return f"No {noun}s: `for_each` is empty"
+    sentence = f"One {noun}"
+    collection = nonempty_branch(for_each)
+    match collection.node:
+        case For(grouping=True):
+            sentence += " for each group"
+        case For() as loop:
+            sentence += f" for {entries_phrase(collection, loop)}"
+        case _ if not only_element(collection):
+            sentence += f" for {each_element_of(collection)}"
+    match for_each.node:
+        case Conditional(condition=condition, yes=yes) if collection is not for_each:
+            code = quoted_source(for_each.inside(condition).unwrapped) or "the condition"
+            truth = "false" if collection.node is unwrap(yes) else "true"
+            sentence += f", or none if {code} is {truth}"
+    if public_length(for_each.by_default.value()) == 0 and not is_empty_for_lack_of_input(for_each):
+        sentence += ". None by default"
+    return sentence
+
+
+def _number_of_instances(count: Context) -> str | None:
+    value = count.value()
+    number = repeated(Repetition.COUNT, ANY_OBJECT, value).length
+    if number is None or not may_show(value, Detail.VALUE):
+        return None
+    return {0: "No instances", 1: "One instance"}.get(number, f"{number} instances")
