@@ -25,51 +25,57 @@ MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__
 MARK = re.compile(r" # (becomes .+|reported|silent: .+)$")
 
 
-@pytest.fixture(scope="module")
-def answers(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, str]]:
-    """The folder of the fixed modules, and what became of each line that has a finding, by its place."""
-    folder = tmp_path_factory.mktemp("failing")
-    run = CliRunner()
+def run(*arguments):
+    return CliRunner().invoke(cli, arguments, catch_exceptions=False).stdout
+
+
+def marks_of(module):
+    """Returns the marks in a module's comments, by place."""
+    return {
+        module.place(path, number): mark[1]
+        for path, text in module.texts.items()
+        for number, line in enumerate(text.split("\n"), 1)
+        if (mark := MARK.search(line))
+    }
+
+
+def check_and_fix(module, folder):
+    """Returns the mark that each line with a finding or a fix should have, by place."""
+    write(folder, module.texts)
     found = {}
-    for name, module in MODULES.items():
-        write(folder / name, module.texts)
-    for row in json.loads(run.invoke(cli, ["check", "--format", "json", str(folder)], catch_exceptions=False).stdout):
-        name, path = Path(row["filename"]).relative_to(folder).as_posix().split("/", 1)
-        found[MODULES[name].place(path, row["location"]["row"])] = "reported"
-    run.invoke(cli, ["fix", "--unsafe", str(folder)], catch_exceptions=False)
-    for name, module in MODULES.items():
-        for path, text in module.texts.items():
-            new = (folder / name / path).read_text("utf-8").split("\n")
-            for number, (before, after) in enumerate(zip(text.split("\n"), new, strict=True), 1):
-                if before != after:
-                    value = MARK.sub("", after).partition("=")[2].strip()
-                    found[module.place(path, number)] = f"becomes {value}"
-    return folder, found
+    for row in json.loads(run("check", "--format", "json", str(folder))):
+        path = Path(row["filename"]).relative_to(folder).as_posix()
+        found[module.place(path, row["location"]["row"])] = "reported"
+    run("fix", "--unsafe", str(folder))
+    for path, text in module.texts.items():
+        fixed = (folder / path).read_text("utf-8")
+        for number, (before, after) in enumerate(zip(text.split("\n"), fixed.split("\n"), strict=True), 1):
+            if before != after:
+                value = MARK.sub("", after).partition("=")[2].strip()
+                found[module.place(path, number)] = f"becomes {value}"
+    return found
 
 
-@pytest.mark.parametrize("name", MODULES, ids=lambda name: str(MODULES[name]))
-def test_findings(name: str, answers: tuple[Path, dict[str, str]]) -> None:
-    module = MODULES[name]
-    found = answers[1]
-    places = {
-        module.place(path, n): line for path, text in module.texts.items() for n, line in enumerate(text.split("\n"), 1)
-    }
-    marks = {place: mark[1] for place, line in places.items() if (mark := MARK.search(line))}
+@pytest.mark.parametrize("module", MODULES.values(), ids=str)
+def test_findings(module, tmp_path):
+    marks = marks_of(module)
     assert marks
-    assert {place: found[place] for place in places if place in found} == {
-        place: mark for place, mark in marks.items() if not mark.startswith("silent")
-    }
+    expected = {place: mark for place, mark in marks.items() if not mark.startswith("silent")}
+    assert check_and_fix(module, tmp_path) == expected
 
 
 @pytest.mark.engine
-def test_plans(tmp_path: Path, answers: tuple[Path, dict[str, str]]) -> None:
-    for name, module in MODULES.items():
-        write(tmp_path / name, module.texts)
+def test_plans(tmp_path):
     names = [name for name, module in MODULES.items() if module.runs_on(binary())]
-    assert set(names) - failing_plans(tmp_path, names).keys() == set()
-    left = {str(MODULES[name]) for name in failing_plans(answers[0], names)}
-    assert left == {
-        str(module)
-        for module in map(MODULES.get, names)
-        if any(re.search(r" # (reported|silent: .+)$", text, re.MULTILINE) for text in module.texts.values())
+    for name in names:
+        write(tmp_path / "written" / name, MODULES[name].texts)
+        write(tmp_path / "fixed" / name, MODULES[name].texts)
+    assert set(names) - failing_plans(tmp_path / "written", names).keys() == set()
+
+    run("fix", "--unsafe", str(tmp_path / "fixed"))
+    still_failing = {str(MODULES[name]) for name in failing_plans(tmp_path / "fixed", names)}
+    assert still_failing == {
+        str(MODULES[name])
+        for name in names
+        if not all(mark.startswith("becomes") for mark in marks_of(MODULES[name]).values())
     }

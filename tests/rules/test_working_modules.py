@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-import shutil
-from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -13,39 +11,30 @@ from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
 from tests.support.engine import binary
-from tests.support.small_modules import read_modules
+from tests.support.small_modules import SmallModule, read_modules
 from tests.support.terraform import failing_plans, failing_tests, write
 
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "working"))}
 """The modules by the names of the folders that they're written to."""
 
 
-@pytest.fixture(scope="module")
-def written(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("working")
-    for name, module in MODULES.items():
-        write(folder / name, module.texts)
-    return folder
-
-
-@pytest.fixture(scope="module")
-def serious(written: Path) -> dict[str, dict[str, str]]:
-    """Errors and warnings by folder: the place and code of each, and its message."""
-    printed = CliRunner().invoke(cli, ["check", "--format", "json", str(written)], catch_exceptions=False)
-    found: dict[str, dict[str, str]] = defaultdict(dict)
+def errors_and_warnings(module: SmallModule, folder: Path) -> dict[str, str]:
+    """Returns the messages by place and code."""
+    write(folder, module.texts)
+    printed = CliRunner().invoke(cli, ["check", "--format", "json", str(folder)], catch_exceptions=False)
+    found = {}
     for row in json.loads(printed.stdout):
-        name, path = Path(row["filename"]).relative_to(written).as_posix().split("/", 1)
         if row["severity"] in {"error", "warning"}:
-            found[name][f"{MODULES[name].place(path, row['location']['row'])} {row['code']}"] = (
-                f"{row['severity']}: {row['message']}"
-            )
+            path = Path(row["filename"]).relative_to(folder).as_posix()
+            place = module.place(path, row["location"]["row"])
+            found[f"{place} {row['code']}"] = f"{row['severity']}: {row['message']}"
     return found
 
 
-@pytest.mark.parametrize("name", MODULES, ids=lambda name: str(MODULES[name]))
-def test_no_false_findings(name: str, serious: dict[str, dict[str, str]]) -> None:
-    found = serious.get(name, {})
-    expected = set(MODULES[name].announced())
+@pytest.mark.parametrize("module", MODULES.values(), ids=str)
+def test_no_false_findings(module: SmallModule, tmp_path: Path) -> None:
+    found = errors_and_warnings(module, tmp_path)
+    expected = set(module.announced())
     assert {place: message for place, message in found.items() if place not in expected} == {}
     assert expected - found.keys() == set()
     assert [place for place, message in found.items() if message.startswith("error")] == []
@@ -53,9 +42,10 @@ def test_no_false_findings(name: str, serious: dict[str, dict[str, str]]) -> Non
 
 @pytest.mark.engine
 @pytest.mark.parametrize("command", [None, ("fix",), ("fix", "--unsafe")], ids=["as written", "fix", "fix --unsafe"])
-def test_plans(written: Path, tmp_path: Path, command: tuple[str, ...] | None) -> None:
+def test_plans(tmp_path: Path, command: tuple[str, ...] | None) -> None:
     folder = tmp_path / "modules"
-    shutil.copytree(written, folder)
+    for name, module in MODULES.items():
+        write(folder / name, module.texts)
     names = list(MODULES)
     if command:
         CliRunner().invoke(cli, [*command, str(folder)], catch_exceptions=False)
