@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Candidate, CauseFix, Fix
 from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
-from splat_ls.functions.signatures import signature
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context, plain_splat, splats
 from splat_ls.semantic.instance_keys import has_at_most_one, is_switch
 from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
+from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import BlockReference, canonical, prefix
 from splat_ls.syntax.nodes import Binary, Call, ObjectItem, Template, Traversal, Tuple, Unary, walk
 from splat_ls.text.span import Span
@@ -52,16 +52,10 @@ def null_fixes(first: NullUse) -> Iterator[Candidate]:
 
 def refuses_null(context: Context) -> bool:
     """Returns whether a node is an argument of a function that doesn't take null there."""
-    call = context.consumer
-    if not isinstance(call, Call):
-        return False
-    if call.name in ("format", "formatlist"):
+    if isinstance(context.consumer, Call) and context.consumer.name in ("format", "formatlist"):
         return True  # Their signatures allow null, but `%s` doesn't.
-    known = signature(call.name)
-    if known is None:
-        return False
-    parameters = known.parameters_for(len(call.arguments))
-    return parameters is not None and not parameters[call.arguments.index(context.outer.node)].takes_null
+    parameter = parameter_for(context)
+    return parameter is not None and not parameter.takes_null
 
 
 def _key_length(reference: BlockReference) -> int:

@@ -8,8 +8,9 @@ from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix, alternative, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
+from splat_ls.fixes.splat import index_first
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
-from splat_ls.semantic.instance_keys import is_nested_block
+from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block
 from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.type_errors import ErrorSite
@@ -117,6 +118,8 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
             yield replace_node(context, f"one({code}{for_all})")
         yield manual(replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}"))
     elif is_first and not site.splat.site.outer:
+        if has_at_most_one(site.splat):
+            yield manual(index_first(site.splat, at))  # In `switch[*].zones[0]`, the index means the instance.
         name = element_name(context)
         path = site.splat.steps_code(site.splat.site.marker + 1, at)
         yield manual(replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]"))

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.replace import replace_node
 from splat_ls.semantic.context import Context
+from splat_ls.splat.from_for import mentions
 from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
 from splat_ls.text.span import Span
 
@@ -25,6 +26,8 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         yield guess(joined, "one string for all")
     elif context.source_text[context.outer.node.start - 1] in ":-_":
         yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
+    elif context.enclosing_loops and not _reads_loop(context):
+        yield manual(joined)  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
     else:
         yield joined
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
@@ -49,6 +52,12 @@ def _string_for_each_element(context: Context, template: Template, codes: Mappin
     if has_only_lists and all(item.strip() == "%s" for item in pattern.split(",")):
         return f"concat({', '.join(arguments)})"  # `["${a[*].id}, ${b[*].id}"]`
     return f'formatlist("{pattern}", {", ".join(arguments)})'
+
+
+def _reads_loop(context: Context) -> bool:
+    """Returns whether the string around a node uses a variable of the innermost loop."""
+    template = context.outer.parent.node
+    return any(mentions(template, name) for name in context.enclosing_loops[-1].names)
 
 
 def _is_part_of_word(context: Context) -> bool:

@@ -35,6 +35,8 @@ from splat_ls.text.span import Span, TextEdit, apply_edits
 ANY_VALUE: Final = "(_)"
 """Code for a value of which nothing is known, so no use of it fails."""
 
+_COMBINING: Final = frozenset({"coalesce", "coalescelist", "concat", "setunion"})
+
 
 class CauseKind(Enum):
     REPORTED = "a mistake that has a finding of its own, such as `map[*]`"
@@ -199,14 +201,17 @@ def _one_object(context: Context) -> Cause | None:
 
 
 def _not_expanded(context: Context) -> Cause | None:
-    """Suspects `concat(lists)` and `coalesce(ids)`, which just return their only argument."""
-    match context.node:
-        case Call(name="coalesce" | "coalescelist" | "concat" | "setunion", arguments=(only,), expand=False) as call:
-            value = context.value(only)
-            takes_elements = call.name == "coalesce" or value.each.is_sequence
-            if value.is_sequence and takes_elements:
-                return Cause(CauseKind.NOT_EXPANDED, context, with_expansion(call, context.source_text))
-    return None
+    """Suspects `coalesce(ids)`, `concat(lists)` and `concat([], lists)`, which just return their last argument."""
+    call = context.node
+    if not isinstance(call, Call) or call.name not in _COMBINING or call.expand or not call.arguments:
+        return None
+    *others, last = map(context.value, call.arguments)
+    if any(other.length != 0 for other in others):
+        return None
+    lists = last if call.name == "coalesce" else last.each
+    if not lists.is_sequence:
+        return None
+    return Cause(CauseKind.NOT_EXPANDED, context, with_expansion(call, context.source_text))
 
 
 def with_expansion(call: Call, text: str) -> str:

@@ -1,11 +1,11 @@
-"""Where `x[*]` is the usual way to make a list of a value that can be null (manual, "Single Values as Lists")."""
+"""The usual ways to handle a value that may be absent (manual, "Single Values as Lists")."""
 
 from __future__ import annotations
 
 from typing import Final
 
-from splat_ls.semantic.context import Splat
-from splat_ls.syntax.nodes import Call
+from splat_ls.semantic.context import Context, Splat
+from splat_ls.syntax.nodes import Call, literal_text
 
 _LIST_FUNCTIONS: Final = frozenset(
     {"coalescelist", "compact", "concat", "flatten", "length", "one", "tolist", "toset", "try"}
@@ -24,3 +24,9 @@ def is_idiom(splat: Splat) -> bool:
     if context.is_for_each:
         return context.placed.blocks[-1].type == "dynamic"
     return context.consuming_loop is not None
+
+
+def is_in_empty_join(context: Context) -> bool:
+    """Returns whether a node is in `join("", …)`, the idiom for one optional instance."""
+    call = context.consumer
+    return isinstance(call, Call) and call.name == "join" and literal_text(call.arguments[0]) == ""

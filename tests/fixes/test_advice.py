@@ -19,6 +19,8 @@ resource "other_thing" "site" { for_each = var.sites }
 resource "other_thing" "counted" { count = 2 }
 resource "aws_eks_cluster" "main" {}
 data "aws_route_table" "main" {}
+data "other_thing" "off" { count = var.on ? 0 : 1 }
+data "aws_instance" "off" { count = var.on ? 0 : 1 }
 """
 
 
@@ -74,6 +76,8 @@ def disks(for_each, line):
         (instance("for_each = toset(var.sites[*].name)"), "values(var.sites)[*].name"),
         (disks("var.names", "device_name = var.names"), "disk.value"),
         (local('cidrsubnets("10.0.0.0/8", range(2, 4))'), 'cidrsubnets("10.0.0.0/8", range(2, 4)...)'),
+        (local('join("", data.other_thing.off.name)'), "data.other_thing.off[*].name"),
+        (local("upper(data.other_thing.off.name)"), "data.other_thing.off[0].name"),
         (local("length(var.hosts.name)"), "var.hosts[*].name"),
         (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),
         (
@@ -109,6 +113,10 @@ def test_applied(code, advice):
             local("[for o in var.hosts : { ips = [o.name] }]") + "locals { n = length(local.value.ips) }",
             "local.value[*].ips",
         ),
+        (local('join(",", data.other_thing.off.name)'), "data.other_thing.off[0].name"),
+        (local('[for host in var.hosts : "Hi ${var.names}"]'), 'join(", ", var.names)'),
+        (local("data.aws_instance.off[*].security_groups[0]"), "data.aws_instance.off[0].security_groups"),
+        (local("compact([try(data.other_thing.off[*].a[0], null)])"), "try(data.other_thing.off[*].a[0], null)"),
         (local("length(aws_eip.off.id)"), "aws_eip.off[*].id"),
         (local("[for o in var.hosts : o if o.up]") + 'output "a" { value = local.value.name }', "local.value[*].name"),
         (instance("for_each = var.sites", "unlisted = [other_thing.site[*].id]"), "values(other_thing.site)[*].id"),

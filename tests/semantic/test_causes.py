@@ -20,6 +20,7 @@ variable "nics" {
   type    = list(object({ ip = string }))
   default = null
 }
+resource "aws_eip" "nat" { count = 2 }
 resource "terraform_data" "m" { for_each = var.sites }
 """
 PAIRS = "locals { pairs = [for team, users in var.teams : [for user in users : { team = team, user = user }]] }\n"
@@ -45,6 +46,7 @@ CAUSES = {
     "flatten([for team": MEMBERS + PAIRS,
     "concat(values(var.teams)...)": """locals { users = concat(values(var.teams)) }
       output "a" { value = join(",", local.users) } # here""",
+    "concat([], values(var.teams)...)": "locals { a = sort(concat([], values(var.teams))) } # here",
     "coalesce(var.hosts[*].name...)": "locals { a = upper(coalesce(var.hosts[*].name)) } # here",
     "id = sensitive(one(": SWITCH
     + """locals { id = sensitive(terraform_data.s[*].id) }
@@ -92,6 +94,7 @@ def test_cause_in_a_called_module():
     [
         ("[for o in terraform_data.m[*] : var.hosts[*].nmae]", {"map-splat", "unknown-attribute"}),
         ("{ a = terraform_data.m[*], b = var.hosts }.b[*].nmae", {"map-splat", "unknown-attribute"}),
+        ("[aws_eip.nat[*].publc_ip]", {"bracketed-splat", "unknown-attribute"}),
         ("var.vm.disks.*.size[0]", {"legacy-splat-index", "nullable-list-splat"}),
         ('join(",", [var.hosts[*].name, var.disk.nmae])', {"bracketed-splat", "unknown-attribute"}),
     ],
