@@ -44,6 +44,8 @@ def _string_for_each_element(context: Context, template: Template, codes: Mappin
                 pattern += text
             case Interpolation(expression=expression, strip_before=False, strip_after=False):
                 span = context.span(unwrap(expression))
+                if span not in codes and context.value(expression).error:
+                    return None  # In `"${x.id}, ${var.ids}"`, it's open whether `x.id` will be a list.
                 pattern += "%s"
                 arguments.append(codes.get(span, context.placed.text_of(expression)))
                 has_only_lists &= span in codes or context.value(expression).is_sequence

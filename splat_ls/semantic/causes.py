@@ -29,7 +29,18 @@ from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, typ
 from splat_ls.splat.from_for import COUNTERS, mentions
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import tokens_with_trivia
-from splat_ls.syntax.nodes import Call, Conditional, For, IndexStep, Object, TemplateFor, Traversal, Tuple, Variable
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    Conditional,
+    For,
+    IndexStep,
+    Object,
+    TemplateFor,
+    Traversal,
+    Tuple,
+    Variable,
+)
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
@@ -110,6 +121,8 @@ def _reported_mistake(context: Context) -> Cause | None:
 
 
 def _has_wrong_shape(context: Context) -> bool:
+    if isinstance(context.node, Binary) and context.node.operator == "+":
+        return context.value().error is not None  # `list + list` fails, but still counts as a number.
     if any(map_use(splat) is MapUse.MISTAKE for splat in splats(context)):
         return True
     if (reference := block_reference(context)) and key_problem(reference):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from splat_ls.module.declaration import owner_address, tfvars_address
+from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context, Splat
 from splat_ls.semantic.defaults import default_errors
 from splat_ls.semantic.readers import dependents
@@ -66,8 +66,8 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
     # Only `var.a.b` means the same everywhere, unlike `each.value.b`.
     root, *steps = path
     is_variable = root == canonical(module, Variable(0, 0, "var")) and all(isinstance(step, str) for step in steps)
-    is_in_module = module.declaration(owner_address(use.context.placed) or "") is not None  # Unlike a test file.
-    if not is_variable or not is_in_module:
+    is_in_test = use.context.placed.blocks[0].type in ("run", "variables")
+    if not is_variable or is_in_test:
         yield use
         return
     for _, _, placed in dependents(module, f"var.{steps[0]}"):

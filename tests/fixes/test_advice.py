@@ -78,6 +78,10 @@ def disks(for_each, line):
         (local('cidrsubnets("10.0.0.0/8", range(2, 4))'), 'cidrsubnets("10.0.0.0/8", range(2, 4)...)'),
         (local('join("", data.other_thing.off.name)'), "data.other_thing.off[*].name"),
         (local("upper(data.other_thing.off.name)"), "data.other_thing.off[0].name"),
+        (local('join(",", var.names + var.names)'), "concat(var.names, var.names)"),
+        (local('join(",", var.any + var.any)'), "concat(var.any, var.any)"),
+        (local("aws_vpc.named.id") + "locals { a = local.value[0] }", "[for k in var.names : aws_vpc.named[k].id]"),
+        (local("aws_vpc.site.id") + 'locals { a = local.value["a"] }', "{ for k, o in aws_vpc.site : k => o.id }"),
         (local("length(var.hosts.name)"), "var.hosts[*].name"),
         (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),
         (
@@ -117,6 +121,7 @@ def test_applied(code, advice):
         (local('[for host in var.hosts : "Hi ${var.names}"]'), 'join(", ", var.names)'),
         (local("data.aws_instance.off[*].security_groups[0]"), "data.aws_instance.off[0].security_groups"),
         (local("compact([try(data.other_thing.off[*].a[0], null)])"), "try(data.other_thing.off[*].a[0], null)"),
+        (local("aws_vpc.site[*].id") + "locals { first = local.value[0] }", "values(aws_vpc.site)[*].id"),
         (local("length(aws_eip.off.id)"), "aws_eip.off[*].id"),
         (local("[for o in var.hosts : o if o.up]") + 'output "a" { value = local.value.name }', "local.value[*].name"),
         (instance("for_each = var.sites", "unlisted = [other_thing.site[*].id]"), "values(other_thing.site)[*].id"),
@@ -163,10 +168,26 @@ def test_all_elements_or_its_own():
     assert finding.best_fix is None
 
 
-def test_key_of_two_attributes():
-    rows = local("flatten([for host in var.hosts : [for name in var.names : { host = host.name, name = name }]])")
+@pytest.mark.parametrize(
+    ("row", "key", "is_applied"),
+    [
+        ("host = host.name, name = name", '"${o.host}/${o.name}"', False),
+        ("host = host.name, key = name", "o.key", True),
+        ('host = host.name, name = "${host.name}-${name}"', "o.name", True),
+        ("host = host.name", None, False),
+        ("name = name", None, False),
+    ],
+)
+def test_key_for_the_rows_of_nested_loops(row, key, is_applied):
+    rows = local(f"flatten([for host in var.hosts : [for name in var.names : {{ {row} }}]])")
     finding = only_finding(rows + instance("for_each = local.value"))
-    assert finding.replacement == '{ for o in local.value : "${o.host}/${o.name}" => o }'
+    assert finding.replacement == (key and f"{{ for o in local.value : {key} => o }}")
+    assert bool(finding.best_fix) is is_applied
+
+
+def test_a_string_with_another_mistake_waits_for_that_fix():
+    findings = findings_of({"main.tf": MODULE + local('["${aws_subnet.b.id}, ${var.names}"]')})
+    assert [finding.replacement for _, finding in findings] == ["concat(aws_subnet.b[*].id, var.names)", None]
 
 
 def test_fix_that_uncovers_another_fault():

@@ -62,6 +62,7 @@ CAUSES = {
     "? [] : [var.disk]": DISKS % "var.disk == null ? {} : var.disk",
     "coalesce(var.nics, [])[*].ip": """locals { a = length(var.nics) } # here
       output "b" { value = var.nics[*].ip }
+      provider "aws" { max_retries = length(var.nics) }
       output "c" { value = [for nic in var.nics : nic.ip] }""",
     "a = values(terraform_data.m)": """locals { a = terraform_data.m[*] } # here
       output "b" { value = join(",", [for o in local.a : o.id]) }""",
