@@ -41,7 +41,7 @@ class Caches:
         return Caches(own=cache, by_default=cache, inputs=self.inputs, calls=self.calls)
 
     def for_call(self, key: Hashable, child: Caches) -> Caches:
-        return replace(self.for_plan(self.own.nested(key)), inputs=child.inputs)
+        return replace(self.for_plan(self.own.nested(key)), inputs=child.inputs, calls=child.calls)
 
     def overlay(self, stale: AbstractSet[str]) -> Caches:
         """Returns the caches for a variant in which some declarations differ."""

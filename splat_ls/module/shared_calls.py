@@ -17,7 +17,7 @@ _FIELDS: Final = [field.name for field in fields(Value)]
 
 
 class SharedCalls:
-    """The results in all modules that one version of a module calls, directly or not."""
+    """The results in one version of a module, for all of its callers."""
 
     def __init__(self) -> None:
         self._results: dict[Hashable, object] = {}
@@ -41,7 +41,7 @@ class SharedCalls:
             case Value():
                 return self.number_of(part)
             case Provenance():
-                return part, id(part.node)  # Two splats with the same text have equal nodes.
+                return id(part.node), part.address, part.calls  # Two splats with the same text have equal nodes.
             case tuple():
                 return tuple(map(self._content, part))
             case dict():

@@ -44,6 +44,17 @@ def test_calls_share_an_output_if_the_arguments_that_it_reads_are_equal(first, s
     assert (module.called("p").inference(output) is module.called("q").inference(output)) is is_shared
 
 
+def test_callers_in_different_modules_share_an_output():
+    files = {"main.tf": "".join(call(name, source=f"./{name}") for name in "pqr"), "m/main.tf": ECHO}
+    for name, argument in {"p": "a = 1", "q": "a = 1", "r": "a = 2"}.items():
+        files[f"{name}/main.tf"] = call("m", argument, source="../m")
+    root = module_of(files)
+    output = root.child("p").child("m").declaration("output.a").placed("value")
+    first, same, other = [root.child(name).called("m").inference(output) for name in "pqr"]
+    assert same is first
+    assert (first.value.data, other.value.data) == (1, 2)
+
+
 @pytest.mark.parametrize(
     ("block", "expression"),
     [
