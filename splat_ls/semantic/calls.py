@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
@@ -50,46 +50,31 @@ def argument_problem(argument: AttributeContext, risk: Risk) -> CallProblem | No
     """Returns the first failure of a kind that an argument of a module call is to blame for."""
     module = argument.module
     call = called_name(argument.placed)
-    if call is None or module.child(call) is None:
+    child = module.child(call) if call else None
+    if call is None or child is None or not _has_risk(argument, risk, child):
         return None
-    problems = module.cached((_call_problems, call), partial(_call_problems, module, call)) or {}
-    return problems.get((argument.placed.attribute.name, risk))
-
-
-def _call_problems(module: Module, call: str) -> Mapping[tuple[str, Risk], CallProblem]:
-    """Returns the problems of a call by argument and risk. Only code that a risky argument reaches is evaluated."""
-    declaration = module.declaration(f"module.{call}")
-    child = module.child(call)
     called = module.by_default.called(call)
-    if declaration is None or child is None or called is None:
-        return {}
-    problems = {}
-    for placed in attributes_in(declaration.block):
-        name = placed.attribute.name
-        for risk in _risks(AttributeContext(module, placed), child):
-            for failure in _failures(child, called, f"var.{name}", risk):
-                without_argument = module.by_default.called(call, unknown=name)
-                if _is_to_blame(failure, risk, without_argument, child):
-                    problems[name, risk] = failure.as_problem(for_any_input=module.called(call))
-                    break
-    return problems
+    if called is None:
+        return None
+    name = argument.placed.attribute.name
+    for failure in _failures(child, called, f"var.{name}", risk):
+        without_argument = module.by_default.called(call, unknown=name)
+        if _is_to_blame(failure, risk, without_argument, child):
+            return failure.as_problem(for_any_input=module.called(call))
+    return None
 
 
 # --------------------------------------------------------------------------------- risky arguments
 
 
-def _risks(argument: AttributeContext, child: Module) -> Iterator[Risk]:
+def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
     variable = f"var.{argument.placed.attribute.name}"
-    if child.declaration(variable) is None:
-        return
-    for risk in Risk:
-        if not _may_have(risk, argument, child):
-            continue
-        planned = argument.by_default
-        if planned.module.block_scope(planned.placed).guard.reach is not Tristate.YES:
-            return
-        if risk is not Risk.OFF or _switches_off(planned.inference.value, child, variable):
-            yield risk
+    if child.declaration(variable) is None or not _may_have(risk, argument, child):
+        return False
+    planned = argument.by_default
+    if planned.module.block_scope(planned.placed).guard.reach is not Tristate.YES:
+        return False
+    return risk is not Risk.OFF or _switches_off(planned.inference.value, child, variable)
 
 
 def _may_have(risk: Risk, argument: AttributeContext, child: Module) -> bool:
