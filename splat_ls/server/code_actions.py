@@ -9,7 +9,7 @@ from typing import Final
 
 from lsprotocol import types
 
-from splat_ls.ide.code_actions import Action, actions
+from splat_ls.ide.code_actions import FIX_ALL, Action, actions
 from splat_ls.module.file_names import module_folder
 from splat_ls.module.module import Module
 from splat_ls.server import to_lsp
@@ -21,6 +21,7 @@ from splat_ls.workspace.links import shared_outside, with_portable_fixes
 from splat_ls.workspace.workspace import Workspace
 
 _NOT_PORTABLE: Final = "This edits a linked file, and could break another module that uses it"
+_INVALID_SETTINGS: Final = "The settings of splat-ls are invalid"
 
 
 class CodeActions:
@@ -66,7 +67,10 @@ class CodeActions:
             portable = actions_in(Module.of({}), findings)
 
         for action in found:
-            if shared.isdisjoint(action.edits):
+            if action.kind == FIX_ALL and self._workspace.all_settings.errors(file.path):
+                # Editors run it on save, and the settings may have been meant to exclude the file.
+                yield replace(action, edits={}, disabled=_INVALID_SETTINGS)
+            elif shared.isdisjoint(action.edits):
                 yield action
             elif same := next((other for other in portable if other.edits == action.edits), None):
                 yield same  # Its title says what it assumes: "(if `x` is a list)".
