@@ -22,6 +22,7 @@ from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report, echo
 from splat_ls.cli.targets import STDIN, find_files, given_paths
+from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
 
 
@@ -49,6 +50,7 @@ def check_command(options: CheckOptions) -> int:
     files = find_files(linter, paths, options, whole_modules=options.whole_modules)
     caller_files = files_of_callers(linter, files, options) if options.whole_modules else []
     assign_var_files(linter, files + caller_files, paths, options)
+    warn_of_missing_var_files(linter, files, paths)
 
     jobs = 1 if STDIN in paths else options.jobs  # Only this process has read standard input.
     reports = _findings(linter, files, jobs)

@@ -17,7 +17,7 @@ FILES = {"main.tf": SWITCH, "env/on.tfvars": "on = true", "env/off.json": '{"on"
         ([], "", True),
         ([], "--var-file env/on.tfvars", False),
         ([], "--var-file env/on.tfvars --var-file env/off.json", True),
-        (["env/on.tfvars", "missing.tfvars"], "", False),
+        (["env/on.tfvars"], "", False),
         (["env/off.json"], "--var-file env/on.tfvars", False),
     ],
 )
@@ -26,6 +26,23 @@ def test_later_files_win(splat_ls, command, setting, options, fails):
     ran = splat_ls(f"{command} {options}")
     assert ("fails-by-default" in ran.out) == fails
     assert ran.err == ""
+
+
+@pytest.mark.parametrize(
+    ("settings_file", "arguments", "warns"),
+    [
+        (".splat-ls.toml", "", True),
+        ("ci/lint.toml", "--config ci/lint.toml", True),
+        (".splat-ls.toml", "net", False),
+        (".splat-ls.toml", "main.tf", False),
+        ("ci/lint.toml", "--config ci/lint.toml net", False),
+    ],
+)
+def test_a_name_that_no_module_has_is_one_warning(splat_ls, settings_file, arguments, warns):
+    splat_ls.write({**FILES, "net/main.tf": "", settings_file: "var-files = ['env/on.tfvars', 'prd.tfvars']"})
+    ran = splat_ls(f"check {arguments}")
+    warning = f"warning: {settings_file}: `var-files` lists `prd.tfvars`, but no checked module has that file\n"
+    assert (ran.status, ran.err) == (0, warning if warns else "")
 
 
 def test_explain(splat_ls):

@@ -1,0 +1,33 @@
+"""Finds the names in the setting `var-files` that have no effect."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable
+from pathlib import PurePath
+
+from splat_ls.cli.linter import Linter
+from splat_ls.module.file_names import module_folder
+
+
+def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str]) -> None:
+    """Warns of each name that none of a settings file's modules has, if `paths` include the settings file's folder.
+
+    Otherwise, the module that has the file may just not be checked.
+    """
+    folders = [os.path.abspath(path) for path in paths if os.path.isdir(path)]
+    for settings_file, modules in _modules_by_settings_file(linter, files).items():
+        if not any(PurePath(settings_file).is_relative_to(folder) for folder in folders):
+            continue
+        settings = linter.workspace.settings(os.path.join(modules[0], ""))
+        for name in settings.var_files:
+            if not any(os.path.lexists(os.path.join(module, name)) for module in modules):
+                linter.problems.warn(f"`var-files` lists `{name}`, but no checked module has that file", settings_file)
+
+
+def _modules_by_settings_file(linter: Linter, files: Iterable[str]) -> dict[str, list[str]]:
+    modules: dict[str, list[str]] = {}
+    for module in dict.fromkeys(map(module_folder, files)):
+        if settings_file := linter.workspace.all_settings.file_for(module):
+            modules.setdefault(settings_file, []).append(module)
+    return modules
