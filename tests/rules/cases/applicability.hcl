@@ -1,0 +1,187 @@
+### `can` and `try`
+locals { a = can(terraform_data.named[0]) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it has no `[0]`
+#> unsafe: Use `terraform_data.named[var.names[0]]`
+
+locals { a = try(terraform_data.site[*].id, var.any) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+output "a" { value = try(terraform_data.three.id, []) }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+locals { a = can(terraform_data.one.id) }
+#>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
+#> manual: Use `terraform_data.one[0].id`
+#> manual: Use `one(terraform_data.one[*].id)`
+#> manual: Use `terraform_data.one[*].id`
+
+locals { a = try(terraform_data.site[*], []) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+### A reader that can't be checked
+locals { a = jsonencode(terraform_data.site[*]) }
+#>                      ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(terraform_data.site)`
+#> manual: Use `[for o in terraform_data.site : o]`
+
+locals { a = jsonencode(terraform_data.named.id) }
+#>                      ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+
+locals { a = provider::lists::zip(terraform_data.three.id) }
+#>                                ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+output "a" { value = length(terraform_data.site[*]) }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+resource "terraform_data" "this" {
+  provisioner "local-exec" { environment = terraform_data.site.id }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
+}
+
+output "a" { value = { ids = terraform_data.three.id } }
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+data "other_thing" "all" { count = 1 }
+locals { a = join(",", data.other_thing.all.names) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` uses `count`, so it needs an index
+#> manual: Use `data.other_thing.all[0].names`
+#> unsafe: Use `data.other_thing.all[*].names`
+
+data "other_thing" "all" { count = 1 }
+locals { a = upper(data.other_thing.all.name) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` uses `count`, so it needs an index
+#> unsafe: Use `data.other_thing.all[0].name`
+
+data "other_thing" "all" {}
+locals { a = join(",", data.other_thing.all[0].names) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` is a single data source, so it takes no index
+#> unsafe: Use `data.other_thing.all.names`
+
+### Null or nothing for a resource
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = var.null_list[*].name
+#>             ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+    iterator = disk
+    content { device_name = disk.value }
+  }
+}
+
+locals { id = terraform_data.off[0].id }
+#>            ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one(terraform_data.off[*].id)`
+resource "aws_instance" "this" {
+  count = var.off ? 1 : 0
+  ami   = local.id
+}
+
+resource "terraform_data" "this" { input = concat(var.off ? [] : var.null_list, []) }
+#>                                                               ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> manual: Use `coalesce(var.null_list, [])`
+
+variable "users" { default = {} }
+resource "terraform_data" "user" { for_each = var.users }
+resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform_data.off[0].id] }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.user` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.user)[*].id`
+#> unsafe: Use `[for o in terraform_data.user : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
+#>                                                                     ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### `flatten` changes positions
+locals {
+  ids   = terraform_data.sorted[*]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.sorted)`
+#> unsafe: Use `[for o in terraform_data.sorted : o]`
+  count = length(local.ids)
+}
+
+locals { a = split(",", join(",", var.teams[*].users))[0] }
+#>                                ^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(var.teams[*].users)`
+
+### One element of a `for_each` gets another shape
+resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.id }, b = { id = "b" } } }
+#>                                                         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
+
+resource "terraform_data" "this" { for_each = { a = { id = terraform_data.one.id }, b = { id = "b" } } }
+#>                                                         ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.one[0].id`
+#> unsafe: Use `one(terraform_data.one[*].id)`
+#> manual: Use `terraform_data.one[*].id`
+
+resource "terraform_data" "this" {
+  for_each = { for name in var.names : name => { ids = terraform_data.three.id } }
+#>                                                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+
+### The readers decide between the candidates
+locals {
+  ids  = terraform_data.site.id
+#>       ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `values(terraform_data.site)[*].id`
+  copy = local.ids
+  text = join(",", local.copy)
+}
+
+locals {
+  ids  = terraform_data.site.id
+#>       ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `values(terraform_data.site)[*].id`
+  text = try(join(",", local.ids), "")
+}
+
+locals { ids = terraform_data.three.id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+resource "aws_instance" "this" { depends_on = [local.ids] }
+
+resource "aws_vpc" "site" { for_each = var.sites }
+locals { a = aws_vpc.site[*].added_next_year }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `aws_vpc.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(aws_vpc.site)[*].added_next_year`
+#> unsafe: Use `[for o in aws_vpc.site : o.added_next_year]`
+#> unsafe: Use `{ for k, o in aws_vpc.site : k => o.added_next_year }` (keeps the keys)
+
+locals { a = [upper(var.names), upper(terraform_data.three.id)] }
+#>                  ^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in var.names : upper(o)]`
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+locals { a = var.hosts.nmae }
+#>           ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `nmae`
+
+resource "terraform_data" "this" { input = terraform_data.three.id }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+output "a" { value = upper(terraform_data.this.input) }
+
+locals { a = element(upper(terraform_data.three[*].id), 0) }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in terraform_data.three : upper(o.id)]`

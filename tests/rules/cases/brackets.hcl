@@ -1,0 +1,61 @@
+### Brackets that nest a list on purpose
+locals { a = [[terraform_data.three[*].id]] }
+
+locals { a = provider::lists::zip([terraform_data.three[*].id]) }
+
+locals { nested = [terraform_data.three[*].id] }
+output "a" { value = local.nested[0] }
+
+### After an index, it isn't the splat that's in brackets
+locals { a = [var.hosts.*.nics[0]] }
+#>            ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> unsafe: Use `var.hosts[0].nics`
+
+resource "aws_instance" "this" { security_groups = [terraform_data.site.*.id[0]] }
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `(values(terraform_data.site)[*].id)[0]`
+#> manual: Use `[for o in terraform_data.site : o.id][0]`
+
+### Brackets that nest a list by mistake
+locals {
+  nested = [terraform_data.three[*].id]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+  count  = length(local.nested)
+}
+
+locals { a = [terraform_data.site[*]] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.site[*]` (without the brackets)
+#>            ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+resource "aws_instance" "this" {
+  count           = var.on ? 1 : 0
+  security_groups = [terraform_data.maybe[*].id]
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.maybe[*].id` (without the brackets)
+}
+
+### The brackets aren't what fails
+locals { a = { rows = [var.names], text = join(",", var.name) } }
+#>                                                  ^^^^^^^^ error type-mismatch: `join` takes a list, not a string
+#> guess: Use `[var.name]` (a list of one)
+
+locals { a = upper([var.names]) }
+#>                 ^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+
+locals { a = coalesce([var.names], "a") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The arguments of `coalesce` have different types
+
+module "child" {
+  source = "./child"
+  rows   = [var.hosts]
+#>          ^^^^^^^^^ error type-mismatch: This element must be a list of strings, not a list of objects
+}
+#- child/main.tf
+variable "rows" { type = list(list(string)) }
+
+locals { a = join(",", ["${var.host}"]) }
+#>                     ^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of objects

@@ -1,0 +1,202 @@
+### An argument that switches off what the module reads
+module "child" {
+  source = "./child"
+  ids    = terraform_data.off[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+resource "terraform_data" "this" { count = length(var.ids) }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
+  a      = false
+#>         ^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+  b      = false
+}
+#- child/main.tf
+variable "a" { default = true }
+variable "b" { default = true }
+resource "terraform_data" "this" { count = var.a ? 1 : 0 }
+output "id" { value = [var.b, terraform_data.this[0].id] }
+
+### The argument isn't to blame, or the failure isn't certain
+module "child" {
+  source = "./child"
+  n      = 0
+}
+#- child/main.tf
+variable "n" { default = 1 }
+resource "terraform_data" "this" { count = var.n > 1 ? 1 : 0 }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
+  on     = false
+}
+#- child/main.tf
+variable "on" { default = true }
+resource "terraform_data" "this" { count = 1 }
+output "id" { value = [terraform_data.this[0].id, var.on ? true : tobool("Turn it on")] }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
+#- child/override.tf
+output "id" { value = var.id }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.single.id
+}
+#- child/main.tf
+variable "id" {}
+resource "terraform_data" "key" {}
+resource "terraform_data" "this" { count = var.id == terraform_data.key.id ? 1 : 0 }
+
+module "child" {
+  source = "./child"
+  on     = false
+  strict = var.on
+}
+#- child/main.tf
+variable "on" { default = true }
+variable "strict" {}
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "id" { value = var.strict ? terraform_data.this[0].id : "" }
+
+### A list for a variable without a type
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+}
+#- child/main.tf
+terraform { required_version = ">= 1.5" }
+variable "id" {}
+output "id" { value = [upper([]), upper(var.id)] }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+}
+#- child/main.tf
+variable "id" { default = [] }
+output "id" { value = upper(var.id) }
+
+### An ID that decides the instances in the module
+module "child" {
+  source = "./child"
+  id     = terraform_data.single.id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: The `count` of `terraform_data.this` in the module must be known before apply
+}
+#- child/main.tf
+variable "id" {}
+module "remote" {
+  source = "example/remote/any"
+  id     = var.id
+}
+locals { twice = 1 }
+locals { twice = 2 }
+resource "terraform_data" "this" { count = var.id == "" ? 0 : 1 }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.single.id
+}
+#- child/main.tf
+variable "id" {}
+module "inner" {
+  source = "./inner"
+  id     = var.id
+}
+#- child/override.tf
+module "inner" { id = "a" }
+#- child/inner/main.tf
+variable "id" {}
+resource "terraform_data" "this" { count = var.id == "" ? 0 : 1 }
+
+### Outputs
+module "child" { source = "./child" }
+locals { a = upper(module.child.ids) }
+#>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in module.child.ids : upper(o)]`
+#- child/main.tf.json
+{ "output": { "ids": { "value": "${[{ id = 1 }][*].id}" } } }
+
+module "child" { source = "./child" }
+locals { a = element(module.child.ids, 0) }
+#- child/main.tf
+variable "on" { default = true }
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "ids" { value = terraform_data.this[*].id }
+#- child/terraform.tfvars
+on = false
+
+module "child" {
+  source   = "./child"
+  for_each = toset(["id"])
+  on       = var.off
+}
+locals { a = element(module.child.id.ids, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `try(element(module.child.id.ids, 0), null)`
+#- child/main.tf
+variable "on" {}
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "ids" { value = terraform_data.this[*].id }
+output "id" { value = 1 }
+
+### A fix has to work in the module
+module "child" {
+  source = "./child"
+  ids    = terraform_data.site[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+}
+#- child/main.tf
+variable "ids" {}
+output "id" { value = [var.ids, upper([])] }
+
+module "child" {
+  source = "./child"
+  ids    = terraform_data.site[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+output "id" { value = var.ids[0] }
+
+module "child" {
+  source = "./child"
+  ids    = terraform_data.site[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+output "id" { value = element(var.ids, 0) }
+
+module "child" {
+  source = "./child"
+  count  = var.off ? 1 : 0
+  id     = terraform_data.off[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `id` takes a string, not a list
+#> unsafe: Use `terraform_data.off[count.index].id`
+#> unsafe: Use `terraform_data.off[0].id`
+#> unsafe: Use `one(terraform_data.off[*].id)`
+}
+#- child/main.tf
+variable "id" { type = string }
+output "id" { value = upper(var.id) }

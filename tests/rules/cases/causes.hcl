@@ -1,0 +1,150 @@
+### Each cause has one finding, and so does each mistake next to it
+locals {
+  rows = [for team in var.teams : [for user in team.users : { user = user }]]
+  a    = [var.host.nmae, [for row in local.rows : row.user]]
+#>        ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`
+#>                                                ^^^^^^^^ warning missing-splat: `row` is a list, so it has no `user`
+#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
+#> manual: Use `flatten(local.rows)`
+  b    = [for row in local.rows : row.user]
+}
+
+locals {
+  users = [for team in var.teams : team.users]
+  zones = [for team in var.teams : team.zones]
+  a     = [join(",", local.users), join(",", local.zones)]
+#>                   ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(local.users)`
+#>                                           ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of sets
+#> unsafe: Use `flatten([for team in var.teams : team.zones])`
+#> unsafe: Use `flatten(local.zones)`
+}
+
+locals { a = contains(terraform_data.site[*], "a") }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+
+locals {
+  ids = [for o in terraform_data.single : o.id]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.id]`
+  a   = one(local.ids)
+}
+
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = terraform_data.single[count.index].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> unsafe: Use `terraform_data.single.id`
+}
+
+resource "terraform_data" "this" { for_each = distinct(terraform_data.three[*].id) }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+
+### Swapped loop variables
+locals { a = [[for name in var.hosts : name.port], [for site, name in var.sites : site.ips]] }
+#>                                                                                ^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
+#> unsafe: Use `[for name, site in var.sites : site.ips]`
+
+locals { a = [var.host.nmae, [for site, name in var.sites : site.ips]] }
+#>            ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`
+#>                                                          ^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
+#> unsafe: Use `[for name, site in var.sites : site.ips]`
+
+### The loop variables aren't swapped
+locals { a = [for name, site in var.sites : [name.ips, site.name]] }
+#>                                           ^^^^^^^^ warning unknown-attribute: `name` is a string, so it has no `ips`
+#> unsafe: Use `site.ips`
+
+locals { a = { for name, site in var.sites : site => 1 } }
+#>                                           ^^^^ warning type-mismatch: A key must be a string, not an object
+
+locals { a = [for name, site in var.sites : "${name}: ${site}"] }
+#>                                                      ^^^^ warning type-mismatch: Can't insert an object into a string
+
+locals { a = "%{for name, site in var.sites}${name}: ${site}%{endfor}" }
+#>                                                     ^^^^ warning type-mismatch: Can't insert an object into a string
+
+locals { a = [for name, site in var.sites : [upper(site), [for name in var.names : name.id]]] }
+#>                                                 ^^^^ warning type-mismatch: `upper` takes a string, not an object
+#>                                                                                 ^^^^^^^ warning unknown-attribute: `name` is a string, so it has no `id`
+
+### The source of the loop or block isn't the cause
+resource "terraform_data" "this" {
+  for_each = var.host
+  input    = each.value.name
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is a number or string, so it has no `name`
+}
+
+locals {
+  nics = var.hosts[*].nics
+  ip   = local.nics[0].ip
+#>       ^^^^^^^^^^^^^^^^ error missing-splat: `local.nics[0]` is a list, so it has no `ip`
+#> unsafe: Use `local.nics[0][*].ip`
+#> guess: Use `local.nics[0][0].ip` (only the first)
+}
+
+locals { a = [for ips in { a = var.hosts } : ips.name] }
+#>                                           ^^^^^^^^ error missing-splat: `ips` is a list, so it has no `name`
+#> unsafe: Use `ips[*].name`
+#> guess: Use `ips[0].name` (only the first)
+
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = [for value in var.host : value]
+    iterator = disk
+    content { device_name = disk.value.name }
+#>                          ^^^^^^^^^^^^^^^ error unknown-attribute: `disk.value` is a number or string, so it has no `name`
+  }
+}
+
+### A block over one object, or over lists
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = var.hosts[*].nics
+    iterator = disk
+    content { device_name = disk.value.ip }
+#>                          ^^^^^^^^^^^^^ error missing-splat: `disk.value` is a list, so it has no `ip`
+#> unsafe: Use `flatten(var.hosts[*].nics)`
+  }
+}
+
+### A reader that expects an object doesn't make the nesting intended
+locals { rows = [for team in var.teams : [for user in team.users : { user = user }]] }
+output "a" { value = local.rows[0]["user"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `local.rows[0]` is a list, so it has no `user`
+#> manual: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
+
+### No `one` or `...` is missing
+locals { ids = terraform_data.maybe[*].id }
+resource "aws_instance" "this" { ami = local.ids }
+#>                                     ^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+locals { id = try(terraform_data.maybe[*].id) }
+resource "aws_instance" "this" { ami = local.id }
+#>                                     ^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+locals { id = var.host[*].name }
+resource "aws_instance" "this" { ami = local.id }
+#>                                     ^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+locals { a = join(",", concat(var.teams[*].users, var.teams[*].users)) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(concat(var.teams[*].users, var.teams[*].users))`
+
+resource "aws_instance" "this" { ami = reverse(var.teams[*].users) }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+### A cause is an error if any of its uses always fails
+locals {
+  id = terraform_data.maybe[*].id
+  a  = try(upper(local.id), "")
+#>               ^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `[for o in local.id : upper(o)]`
+  b  = try(lower(local.id), "")
+}

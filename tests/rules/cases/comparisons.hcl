@@ -1,0 +1,40 @@
+### A list and a tuple
+locals { a = var.names == [for name in var.names : name] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals a tuple
+#> unsafe: Use `var.names == tolist([for name in var.names : name])`
+
+variable "items" { type = list(any) }
+locals { a = var.items == ["a"] }
+#>           ^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
+#> unsafe: Use `var.items == tolist(["a"])`
+
+locals { a = tolist(var.any) == ["a"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
+#> unsafe: Use `tolist(var.any) == tolist(["a"])`
+
+### Only `+` is taken for one mistake
+locals { a = var.names + ["a"] }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, ["a"])`
+
+locals { a = var.names * var.ports }
+#>           ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
+#>                       ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
+
+locals { a = [var.names + 1, 1 + var.ports] }
+#>            ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>                               ^^^^^^^^^ error type-mismatch: `+` can't join lists
+
+locals { a = var.names + var.names == var.any }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, var.names)`
+
+locals { a = join(",", var.names + var.ports) }
+#>                     ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, var.ports)`
+
+### A list and one value
+locals { a = var.hosts[*].name == tostring(null) }
+
+locals { a = index([for i in [1] : [for j in [1] : j]], "a") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `index` finds no such element

@@ -1,0 +1,250 @@
+### A collection that's null by default
+variable "labels" {
+  type    = map(string)
+  default = null
+}
+locals { a = keys(var.labels) }
+#>                ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
+#> unsafe: Use `coalesce(var.labels, {})`
+
+locals {
+  a = false ? var.null_list[*].name : []
+  b = var.null_list[*].name
+#>    ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+}
+
+variable "pools" { type = list(object({ taints = optional(list(string)) })) }
+locals {
+  a = [for i in [0] : var.pools[i].taints[*]]
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
+#> unsafe: Use `coalesce(var.pools[i].taints, [])[*]`
+  b = [for i in [1] : var.pools[i].taints[*]]
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
+#> unsafe: Use `coalesce(var.pools[i].taints, [])[*]`
+}
+
+variable "pools" { type = list(object({ nodes = list(object({ taints = optional(list(string)) })) })) }
+locals { a = var.pools[*].nodes[*].taints[*] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].nodes[*].taints` is null
+
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+locals { a = var.pools[*].taints.*.key[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `var.pools[*].taints[0].key`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+
+locals { a = var.on ? var.null_list[*].name : [] }
+#>                    ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+#- terraform.tfvars
+null_list = null
+
+check "names" {
+  assert {
+    condition     = length(var.null_list) > 0
+#>                         ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+    error_message = "None"
+  }
+}
+
+locals { a = length(var.null_list) }
+#>                  ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> manual: Use `coalesce(var.null_list, [])`
+resource "aws_instance" "this" { security_groups = var.null_list[*].name }
+
+variable "extra" {
+  type    = list(string)
+  default = ["a"]
+}
+locals { a = length(length(var.extra) > 0 ? var.null_list : []) }
+#>                                          ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])`
+
+locals { a = var.on ? var.null_list.*.name[0] : "" }
+#>                    ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `var.null_list[0].name`
+#>                    ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+
+### No null gets to the splat, or `try` allows for it
+locals { a = try(var.null_list[*].name, []) }
+
+variable "ids" {
+  type    = list(string)
+  default = null == null ? [] : ["a"]
+}
+locals { a = var.ids[*] }
+
+### A default that breaks a splat or a loop
+variable "pools" { default = [{ size = 1 }] }
+locals { a = var.pools.size }
+#>           ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }]`: `var.pools` is a list, so it has no `size`
+
+variable "pools" { default = [{ size = 1 }, null] }
+locals { a = var.pools[*].size }
+#>           ^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }, null]`: an element is null
+
+variable "word" { default = "a" }
+locals { a = [for letter in var.word : letter] }
+#>                          ^^^^^^^^ warning fails-by-default: Fails when `var.word` is `"a"`: `for` takes a list or map, not a string
+
+variable "pools" { default = [{ size = 1, label = "a rather long text" }] }
+locals { a = [for pool in var.pools : pool.name] }
+#>                                    ^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: the elements have no `name`
+
+resource "terraform_data" "few" { count = length(var.names) }
+locals { a = terraform_data.few[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.names` is empty
+#> unsafe: Use `try(terraform_data.few[0].id, null)`
+#- terraform.tfvars
+names = []
+
+variable "dark" { default = false }
+resource "terraform_data" "dark" { count = var.dark ? 1 : 0 }
+locals { a = { a = terraform_data.off[0].id, b = terraform_data.dark[0].id } }
+#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one(terraform_data.off[*].id)`
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.dark` is false
+#> unsafe: Use `one(terraform_data.dark[*].id)`
+
+variable "pick" { default = true }
+resource "terraform_data" "none" { count = 0 }
+locals { a = var.pick ? element(terraform_data.none[*].id, 0) : "" }
+#>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pick` is true: `terraform_data.none[*].id` is empty
+#> unsafe: Use `one(terraform_data.none[*].id)`
+#> unsafe: Use `try(element(terraform_data.none[*].id, 0), null)`
+
+resource "terraform_data" "dark" {
+  lifecycle { enabled = var.off }
+}
+locals { a = terraform_data.dark.id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one(terraform_data.dark[*].id)`
+
+resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 : 1 }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### A missing instance among other values, where a null would go unnoticed
+variable "extra" { default = [] }
+locals { a = [var.extra, terraform_data.off[0].id] }
+#>                       ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+module "remote" { source = "example/remote/any" }
+locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### Fixes for an instance that doesn't exist by default
+resource "terraform_data" "few" { count = var.off ? 3 : 0 }
+locals { a = [terraform_data.few[0].id] }
+#>            ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+resource "terraform_data" "few" { count = var.off ? 3 : 0 }
+locals { a = element(terraform_data.few[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `try(element(terraform_data.few[*].id, 0), null)`
+
+locals { a = element(terraform_data.off[*].id, 1) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `try(element(terraform_data.off[*].id, 1), null)`
+
+locals { a = format("id-%s", terraform_data.off[0].id) }
+#>                           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one([for o in terraform_data.off : format("id-%s", o.id)])`
+
+locals { a = { label = "${var.name}-${terraform_data.off[0].id}" } }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])`
+
+locals { a = "%{if true}${terraform_data.off[0].id}%{endif}" }
+#>                        ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### A module's output that's null
+module "child" {
+  source = "./child"
+  on     = false
+}
+locals { a = join(",", concat([module.child.id, "a"], ["b"])) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the arguments of the module: `concat([module.child.id, "a"], ["b"])` contains null
+#- child/main.tf
+variable "on" {}
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "id" { value = one(terraform_data.this[*].id) }
+
+module "child" {
+  source = "./child"
+  on     = false
+}
+locals { a = [[module.child.id], join(",", [module.child.id])] }
+#>                                          ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `module.child.id` is null
+#> unsafe: Use `module.child.id[*]`
+#- child/main.tf
+variable "on" {}
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "id" { value = one(terraform_data.this[*].id) }
+
+locals { a = join(",", [one(terraform_data.off[*].id)]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### A default that the variable's own validation rejects is never planned
+variable "mode" {
+  default = ""
+  validation {
+    condition     = var.mode != ""
+    error_message = "Set it."
+  }
+}
+resource "terraform_data" "this" { count = var.mode == "" ? 0 : 1 }
+locals { a = terraform_data.this[0].id }
+
+variable "ids" {
+  type    = list(string)
+  default = null
+  validation {
+    condition     = var.ids != null
+    error_message = "Set it."
+  }
+}
+locals { a = length(var.ids) }
+
+### A number in tfvars counts, even if its validation can't be decided
+variable "n" {
+  validation {
+    condition     = var.n < var.size
+    error_message = "Too many."
+  }
+}
+resource "terraform_data" "this" { count = var.n }
+locals { a = terraform_data.this[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#> unsafe: Use `try(terraform_data.this[0].id, null)`
+#- terraform.tfvars
+n = 0
+
+### `nullable = false` replaces null with the default, and nothing else
+variable "n" {
+  default  = 0
+  nullable = false
+}
+resource "terraform_data" "this" { count = var.n }
+locals { a = terraform_data.this[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#> unsafe: Use `try(terraform_data.this[0].id, null)`
+#- terraform.tfvars
+n = null
+
+variable "n" {
+  default  = 0
+  nullable = false
+}
+resource "terraform_data" "this" { count = var.n }
+locals { a = terraform_data.this[0].id }
+#- terraform.tfvars
+n = 1
+
+### Other defaults are placeholders that every caller replaces
+variable "pools" { default = [{ size = 1 }] }
+resource "terraform_data" "this" { count = var.pools.size }
+#>                                         ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }]`: `var.pools` is a list, so it has no `size`

@@ -1,0 +1,56 @@
+### A failure that the author allows for
+locals { a = try(var.any.name, var.names.name, "") }
+
+locals { a = can(var.any.name) ? var.names.name : "" }
+
+resource "terraform_data" "this" {
+  count = var.on ? 0 : 1
+  input = tobool("Turn it on")
+}
+
+### A guard that only hides a mistake
+locals { a = length(var.names) > 0 ? var.names.name : "" }
+#>                                   ^^^^^^^^^^^^^^ warning missing-splat: `var.names` is a list, so it has no `name`
+
+resource "terraform_data" "this" {
+  count = can(var.any.name) ? 1 : 0
+  input = var.on ? var.names.name : ""
+#>                 ^^^^^^^^^^^^^^ warning missing-splat: `var.names` is a list, so it has no `name`
+}
+
+locals { a = var.on ? tostring(var.names) : "" }
+#>                             ^^^^^^^^^ warning type-mismatch: `tostring` takes a string, not a list
+
+locals { a = try(tostring(terraform_data.three[*].id), "") }
+#>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `tostring` takes a string, not a list (the fallback always wins)
+#> guess: Use `[for o in terraform_data.three : tostring(o.id)]` (for each element)
+
+locals { a = try(keys(var.names), []) }
+#>                    ^^^^^^^^^ warning type-mismatch: `keys` takes a map, not a list (the fallback always wins)
+
+locals { a = can(length(keys(var.names))) }
+#>                           ^^^^^^^^^ warning type-mismatch: `keys` takes a map, not a list (`can` is always false)
+
+locals { a = can(keys(terraform_data.three[*].id)) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `keys` takes a map, not a list (`can` is always false)
+
+locals { a = try(var.names.name) }
+#>               ^^^^^^^^^^^^^^ warning missing-splat: `var.names` is a list, so it has no `name`
+
+locals { a = var.on && terraform_data.three[5].id != "" }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.three` has no instance `[5]`
+
+resource "aws_instance" "this" {
+  for_each = { a = { size = 1 } }
+  dynamic "ebs_block_device" {
+    for_each = var.names
+    content { iops = each.value.iops }
+#>                   ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` has no `iops`
+  }
+}
+
+locals {
+  name = "a"
+  a    = can(local.name) ? try(var.names.name, "") : ""
+#>                             ^^^^^^^^^^^^^^ warning missing-splat: `var.names` is a list, so it has no `name` (the fallback always wins)
+}

@@ -1,0 +1,351 @@
+### The block's own element
+resource "aws_instance" "this" {
+  count = length(terraform_data.three[*].id)
+  ami   = terraform_data.three.id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+
+resource "terraform_data" "solo" { count = length(["a"]) }
+locals { a = [terraform_data.solo.id] }
+#>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.solo` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.solo[0].id`
+#> unsafe: Use `terraform_data.solo[*].id` (without the brackets)
+
+resource "terraform_data" "this" {
+  count = var.on ? 1 : 0
+  input = [terraform_data.maybe.id]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.maybe[count.index].id`
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `terraform_data.maybe[*].id` (without the brackets)
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+}
+
+locals { a = [for key, site in var.sites : upper(terraform_data.site.id)] }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.site[key].id`
+
+resource "terraform_data" "copy" { for_each = { for key, site in var.sites : key => site } }
+resource "aws_instance" "this" {
+  for_each = var.sites
+  ami      = terraform_data.copy.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.copy` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.copy[each.key].id`
+}
+
+locals { a = [for host in var.hosts : "${var.name} of ${var.hosts.name}"] }
+#>                                                      ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name`
+#> unsafe: Use `host.name`
+#> guess: Use `var.hosts[0].name` (only the first)
+
+resource "terraform_data" "port" { for_each = { http = 80 } }
+resource "aws_instance" "this" {
+  for_each = { http = 1, tls = 2 }
+  ami      = terraform_data.port.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.port["http"].id`
+#> manual: Use `terraform_data.port[each.key].id`
+}
+
+### The block or loop may not be in step with the collection
+resource "aws_instance" "this" {
+  count = length(keys(var.tags))
+  ami   = terraform_data.three.id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+
+resource "aws_instance" "this" {
+  count = length(var.hosts.*.nics[0])
+#>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> unsafe: Use `var.hosts[0].nics`
+#> alternative: Use `var.hosts[*].nics[0]` (for each element)
+  ami   = var.hosts.name
+#>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> guess: Use `var.hosts[0].name` (only the first)
+}
+
+resource "terraform_data" "some" { for_each = { for key, site in var.sites : key => site if var.on } }
+resource "aws_instance" "this" {
+  for_each = var.sites
+  ami      = terraform_data.some.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.some` uses `for_each`, so it needs a key
+#> manual: Use `terraform_data.some[each.key].id`
+}
+
+resource "terraform_data" "tag" { for_each = var.tags }
+resource "aws_instance" "this" {
+  for_each = { for key, value in var.tags : value => key }
+  ami      = terraform_data.tag.id
+#>           ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.tag` uses `for_each`, so it needs a key
+#> guess: Use `terraform_data.tag[each.key].id` (if the keys match)
+}
+
+resource "aws_instance" "this" {
+  for_each = var.sites
+  ami      = terraform_data.site[0].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it has no `[0]`
+#> manual: Use `terraform_data.site[each.key].id`
+}
+
+resource "aws_instance" "this" {
+  for_each = terraform_data.sorted
+  ami      = terraform_data.sorted["uk"].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no instance `["uk"]`
+#> manual: Use `terraform_data.sorted[each.key].id`
+#> guess: Use `terraform_data.sorted["eu"].id` (only this instance)
+#> guess: Use `terraform_data.sorted["us"].id` (only this instance)
+}
+
+resource "aws_instance" "this" {
+  count = length(var.teams[0].users)
+  ami   = var.teams[1].users
+#>        ^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+}
+
+locals { a = [for name in var.names : upper(var.ports)] }
+#>                                          ^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in var.ports : upper(o)]`
+
+resource "aws_instance" "this" {
+  for_each = var.sites
+  ami      = terraform_data.three.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+
+### The key that the block's other references use
+resource "aws_instance" "this" {
+  ami             = terraform_data.site.id
+#>                  ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+  security_groups = [for name in var.names : terraform_data.site[name].id]
+}
+
+### Whether a block has at most one instance
+resource "terraform_data" "few" { count = var.on ? 1 : 2 }
+resource "aws_instance" "this" { ami = terraform_data.few.id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> guess: Use `terraform_data.few[0].id` (only the first)
+
+variable "n" {
+  validation {
+    condition     = contains([0, 2], var.n)
+    error_message = "0 or 2"
+  }
+}
+resource "terraform_data" "few" { count = var.n }
+resource "aws_instance" "this" { ami = terraform_data.few.id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> guess: Use `terraform_data.few[0].id` (only the first)
+
+variable "n" {
+  validation {
+    condition     = contains([0, var.size], var.n)
+    error_message = "None or all"
+  }
+}
+resource "terraform_data" "few" { count = var.n }
+resource "aws_instance" "this" { ami = terraform_data.few.id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> guess: Use `terraform_data.few[0].id` (only the first)
+
+locals { a = "id-${terraform_data.maybe.id}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `join("", terraform_data.maybe[*].id)`
+
+locals { a = "id-${terraform_data.maybe[*].id}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `join(", ", terraform_data.maybe[*].id)`
+#> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
+
+locals { a = try(upper(terraform_data.maybe[*].id), "") }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `[for o in terraform_data.maybe : upper(o.id)]`
+
+### All instances
+locals { a = [terraform_data.site.id] }
+#>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `values(terraform_data.site)[*].id` (without the brackets)
+
+locals { a = "ids: ${terraform_data.site.id}" }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+
+locals { a = [for k in var.names : terraform_data.site.id] }
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `{ for p, o in terraform_data.site : p => o.id }` (keeps the keys)
+#> unsafe: Use `values(terraform_data.site)[*].id`
+
+locals { a = terraform_data.named.*[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(terraform_data.named)[0]`
+#> manual: Use `[for o in terraform_data.named : o][0]`
+
+### A block with `enabled`
+locals { a = terraform_data.enabled[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#> unsafe: Use `one(terraform_data.enabled[*])`
+#> unsafe: Use `terraform_data.enabled`
+
+locals { a = var.on ? terraform_data.enabled[0].id : null }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#> unsafe: Use `terraform_data.enabled.id`
+
+resource "terraform_data" "this" { for_each = terraform_data.enabled }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: `terraform_data.enabled` uses `enabled`, so it's one object or null, not a list
+
+resource "terraform_data" "lit" {
+  lifecycle { enabled = true }
+}
+locals { a = terraform_data.lit[*].id }
+
+### The engine only checks direct references in code that isn't evaluated
+locals {
+  all = terraform_data.three
+  a   = false ? local.all.id : ""
+}
+
+### Only the body of a loop sees its names
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = var.names
+    iterator = disk
+    content { device_name = terraform_data.three.id }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+  }
+}
+
+locals { a = [for terraform_data in terraform_data.three.id : terraform_data] }
+#>                                  ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+
+### A number that's a position
+resource "terraform_data" "this" {
+  count = 2
+  input = terraform_data.site[count.index].id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+}
+
+locals {
+  first = 0
+  a     = terraform_data.named[local.first].id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.named[var.names[local.first]].id`
+}
+
+locals { a = [for i, name in var.names : terraform_data.named[i].id] }
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.named[name].id`
+#> unsafe: Use `terraform_data.named[var.names[i]].id`
+
+resource "terraform_data" "port" { for_each = { 80 = "a" } }
+locals { a = terraform_data.port[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` uses `for_each`, so it has no `[0]`
+#> unsafe: Use `terraform_data.port["80"].id`
+
+resource "terraform_data" "host" { for_each = { for host in var.hosts : substr(host.name, 0, 3) => host } }
+locals { a = terraform_data.host[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
+
+resource "terraform_data" "host" { for_each = toset([for host in var.hosts : host.name]) }
+locals { a = terraform_data.host[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
+#> unsafe: Use `terraform_data.host[[for host in var.hosts : host.name][0]].id`
+
+variable "regions" { default = ["eu"] }
+resource "terraform_data" "region" { for_each = { for region in var.regions : region => 1 } }
+resource "terraform_data" "this" {
+  count = var.size
+  input = terraform_data.region[count.index].id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.region` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.region[var.regions[count.index]].id`
+}
+
+### A number that may be a key
+resource "terraform_data" "port" { for_each = jsondecode(file("${path.module}/ports.json")) }
+locals { a = terraform_data.port[0].id }
+
+resource "terraform_data" "host" { for_each = { for host in var.hosts : format("%d", host.port) => host } }
+locals { a = terraform_data.host[0].id }
+
+resource "terraform_data" "host" { for_each = { for host in var.any : host.floor => host } }
+locals { a = terraform_data.host[0].id }
+
+resource "terraform_data" "floor" { for_each = var.on ? { 0 = "a" } : {} }
+locals { a = terraform_data.floor[0].id }
+
+resource "terraform_data" "floor" { for_each = var.on ? { "0" = "a" } : {} }
+locals { a = terraform_data.floor[0].id }
+
+locals { a = [for i, name in var.names : terraform_data.site[i].id] }
+
+locals { a = [for port in distinct(var.ports) : terraform_data.named[port].id] }
+
+locals { a = terraform_data.named[abs(var.size)].id }
+
+variable "open" { default = {} }
+resource "terraform_data" "port" { for_each = var.open }
+locals { a = terraform_data.port[443].id }
+
+locals { a = [terraform_data.named[443].id, ["a"][1]] }
+#>                                          ^^^^^^^^ error type-mismatch: `["a"]` has no `[1]`
+
+locals { a = terraform_data.port[0].id }
+#- ports.tf.json
+{ "resource": { "terraform_data": { "port": { "for_each": "${var.tags}" } } } }
+
+variable "hostnames" { default = { "*" = 1 } }
+resource "terraform_data" "record" { for_each = var.hostnames }
+locals { a = terraform_data.record["*"].id }
+
+### `count.index` or `each` is left over
+locals { a = each.value }
+#>           ^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+
+locals { a = [for name in var.names : each.key] }
+#>                                    ^^^^^^^^ error wrong-instance-key: `each.key` only exists in a block with `for_each`
+
+locals { a = [for name in var.names : "${name}-${each.value}"] }
+#>                                               ^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+
+resource "terraform_data" "this" {
+  for_each = var.sites
+  input    = count.index
+#>           ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+}
+
+resource "terraform_data" "this" {
+  for_each = { for host in var.hosts : host.name => host.port }
+  input    = var.hosts[count.index].name
+#>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+}
+
+resource "terraform_data" "this" {
+  for_each = { for host in var.hosts : host.name => host if host.port > 0 }
+  input    = count.index
+#>           ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+}
+
+resource "terraform_data" "this" {
+  for_each = { for port in var.ports : port => "open" }
+  input    = var.ports[count.index]
+#>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> unsafe: Use `tonumber(each.key)`
+}
+
+### A string isn't a position
+resource "terraform_data" "region" { for_each = toset(concat(["eu"], ["us"])) }
+locals { a = terraform_data.region["1"].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.region` has no instance `["1"]`
+#> guess: Use `terraform_data.region["eu"].id` (only this instance)
+#> guess: Use `terraform_data.region["us"].id` (only this instance)

@@ -1,0 +1,91 @@
+### The list that the keys come from
+resource "terraform_data" "copy" { for_each = terraform_data.named }
+locals { a = element(terraform_data.copy[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.copy` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.copy[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.copy)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.copy : o.id]`
+
+resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : var.zones }
+locals { a = element(terraform_data.some[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id`
+#> manual: Use `[for o in terraform_data.some : o.id]`
+
+resource "terraform_data" "some" { for_each = var.on ? var.zones : toset(var.names) }
+locals { a = element(terraform_data.some[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id`
+#> manual: Use `[for o in terraform_data.some : o.id]`
+
+resource "terraform_data" "some" { for_each = toset(var.any) }
+locals { a = element(terraform_data.some[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id`
+#> manual: Use `[for o in terraform_data.some : o.id]`
+
+resource "terraform_data" "some" { for_each = toset(var.zones) }
+locals { a = element(terraform_data.some[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id`
+#> manual: Use `[for o in terraform_data.some : o.id]`
+
+resource "terraform_data" "host" {
+  for_each = { for host in var.hosts : host.name => host }
+  input    = var.tags
+}
+output "a" { value = [for host in var.names : terraform_data.host[*].input[host]] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.host)[*].input[host]`
+#> unsafe: Use `[for o in terraform_data.host : o.input[host]]`
+#> manual: Use `{ for k, o in terraform_data.host : k => o.input[host] }` (keeps the keys)
+
+### Code that relies on positions
+output "a" { value = terraform_data.named.*.id[0] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id][0]` (keeps the order)
+#> manual: Use `(values(terraform_data.named)[*].id)[0]` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id][0]`
+
+locals { a = { for i, id in terraform_data.named[*].id : i => id } }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+locals { a = zipmap(reverse(var.names), terraform_data.named[*].id) }
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]`
+
+resource "aws_instance" "this" { vpc_security_group_ids = slice(terraform_data.named[*].id, 0, 1) }
+#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]`
+
+locals { ids = terraform_data.named[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]`
+output "a" { value = [local.ids[0]] }
+
+### Code that doesn't
+resource "aws_instance" "this" { vpc_security_group_ids = terraform_data.named[*].id }
+#>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> unsafe: Use `[for o in terraform_data.named : o.id]`
+
+output "a" { value = formatlist("id-%s", terraform_data.named[*].id) }
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> unsafe: Use `[for o in terraform_data.named : o.id]`
+
+locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.site)[*].id), 0) }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.sorted)[*].id`
+#> unsafe: Use `[for o in terraform_data.sorted : o.id]`

@@ -1,0 +1,107 @@
+### The map is taken out of the list again
+locals { a = one(terraform_data.site[*])["eu"] }
+#>               ^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+
+### A bare splat wraps the map by mistake
+locals { a = [for all in terraform_data.site[*] : [for tags in [var.tags] : keys(tags)]] }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+locals { a = [[for all in terraform_data.site[*] : all.id], [for all in [var.tags] : keys(all)]] }
+#>                        ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+resource "terraform_data" "this" { for_each = var.tags[*] }
+#>                                            ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `var.tags`
+#>                                            ^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+locals { for_each = terraform_data.site[*] }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+locals { a = length(var.tags.*[0]) }
+#>                  ^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(var.tags)[0]`
+#> unsafe: Use `[for o in var.tags : o][0]`
+
+locals { a = [for name in var.names : var.tags[*]] }
+#>                                    ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(var.tags)`
+#> unsafe: Use `[for o in var.tags : o]`
+
+### A `dynamic` block for a map that may be null
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = var.tags[*]
+    iterator = disk
+    content { tags = disk.value }
+  }
+}
+
+### A key after the splat
+locals { a = terraform_data.site[*].id["eu"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `terraform_data.site["eu"].id`
+
+locals { a = var.sites[*].ips["eu"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> unsafe: Use `var.sites["eu"].ips`
+
+locals { a = var.sites.*.tags["eu"] }
+#>           ^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> unsafe: Use `var.sites["eu"].tags`
+
+locals { a = other_thing.keyed[*].id["eu"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `other_thing.keyed["eu"].id`
+
+data "other_thing" "site" { for_each = var.sites }
+resource "terraform_data" "this" {
+  for_each = var.sites
+  input    = data.other_thing.site[*].id[each.key]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `data.other_thing.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `data.other_thing.site[each.key].id`
+}
+
+### Only the `for_each` of an `import` needs a tuple
+import {
+  to = terraform_data.single
+  id = join(",", terraform_data.site[*].id)
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+}
+
+### A map that lacks its key
+locals { a = upper(var.sites.name) }
+#>                 ^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `name`
+
+locals {
+  pools = { a = { size = 1 }, b = { size = 2 } }
+  a     = local.pools.size
+#>        ^^^^^^^^^^^^^^^^ error unknown-attribute: `local.pools` is a map, so it needs a key before `size`
+}
+
+### No key is missing
+variable "vm" { type = object({ disk = object({ size = number }) }) }
+locals { a = var.vm.size }
+#>           ^^^^^^^^^^^ error unknown-attribute: `var.vm` has no `size`
+
+locals {
+  pools = { a = { size = 1 }, b = { name = "b" } }
+  a     = local.pools.size
+#>        ^^^^^^^^^^^^^^^^ error unknown-attribute: `local.pools` has no `size`
+}
+
+locals {
+  pools = { size = { size = 1 } }
+  a     = upper(local.pools.size)
+#>              ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not an object
+}
+
+locals { a = upper(var.sites.ips[*]) }
+#>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list

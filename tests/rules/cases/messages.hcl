@@ -1,0 +1,139 @@
+### A step that fails
+resource "terraform_data" "none" { for_each = {} }
+locals { a = [for port in var.ports : terraform_data.none[port].id] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `terraform_data.none` is empty
+
+locals { a = [null][*].id }
+#>           ^^^^^^^^^^^^ error type-mismatch: An element is null
+
+locals { a = ["a"][*].id }
+#>           ^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
+
+locals { a = [[]][*][0] }
+#>           ^^^^^^^^^^ error type-mismatch: Each element is empty
+
+locals { a = var.host[*].size }
+#>           ^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `size`
+
+locals { a = [for pool in [{ size = 1 }, { name = "a" }] : pool.size] }
+#>                                                         ^^^^^^^^^ error unknown-attribute: An element has no `size`
+
+locals { a = var.zones["0"] }
+#>           ^^^^^^^^^^^^^^ error missing-splat: `var.zones` is a set, so it has no `["0"]`
+#> manual: Use `tolist(var.zones)["0"]`
+#> guess: Use `var.zones` (all elements)
+
+### A value of the wrong type
+locals { a = var.on ? { a = [1] } : { b = { c = 1 } } }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
+
+locals { a = var.on + 1 }
+#>           ^^^^^^ error type-mismatch: `+` takes a number, not a bool
+
+locals { a = tonumber(var.names) }
+#>                    ^^^^^^^^^ error type-mismatch: `tonumber` takes a number, not a list
+
+locals { a = merge(var.names...) }
+#>                 ^^^^^^^^^ warning type-mismatch: `merge` takes a map, not a string
+
+locals { a = tolist(["a", {}]) }
+#>                  ^^^^^^^^^ error type-mismatch: `tolist` takes elements of one type
+
+locals { a = tolist(var.name) }
+#>                  ^^^^^^^^ error type-mismatch: `tolist` takes a list, not a string
+#> guess: Use `[var.name]` (a list of one)
+
+resource "aws_instance" "this" { tags = { "Name" = var.names, (var.name) = var.names } }
+#>                                                 ^^^^^^^^^ error type-mismatch: `Name` takes a string, not a list
+#>                                                                         ^^^^^^^^^ error type-mismatch: `(var.name)` takes a string, not a list
+
+locals { a = "host: ${one(var.hosts[*])}" }
+#>                    ^^^^^^^^^^^^^^^^^ error type-mismatch: Can't insert an object into a string
+
+resource "aws_instance" "this" { root_block_device = { volume_size = length(var.names) } }
+#>                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `root_block_device` takes no object. A nested block is written without `=`
+
+resource "aws_instance" "this" { security_groups = { a = var.name } }
+#>                                                 ^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not an object
+#> guess: Use `values({ a = var.name })` (all its attributes)
+
+resource "aws_instance" "this" { root_block_device = concat({ volume_size = var.size }, []) }
+#>                                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not an object
+#> unsafe: Use `[{ volume_size = var.size }]`
+
+resource "aws_instance" "this" { ami = { a = var.name } }
+#>                                     ^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not an object
+
+resource "aws_instance" "this" { security_groups = { for host in var.hosts : host.name => host } }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a map
+
+### The part of a value that doesn't fit
+module "child" {
+  source = "./child"
+  host   = var.host
+#>         ^^^^^^^^ error type-mismatch: `host` takes an object with `zone`, not an object without it
+}
+#- child/main.tf
+variable "host" { type = object({ name = string, zone = string }) }
+
+module "child" {
+  source = "./child"
+  host   = var.host
+#>         ^^^^^^^^ error type-mismatch: `host` takes an object with a list as `port`, not an object with a number
+}
+#- child/main.tf
+variable "host" { type = object({ name = string, port = list(number) }) }
+
+### Arguments whose type the language sets
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = var.size
+#>             ^^^^^^^^ error type-mismatch: `for_each` takes a list or map, not a number
+#> unsafe: Use `[var.size]`
+    iterator = disk
+    content { iops = 1 }
+  }
+}
+
+resource "terraform_data" "this" {
+  lifecycle {
+    precondition {
+      condition     = var.hosts[*].name
+#>                    ^^^^^^^^^^^^^^^^^ error type-mismatch: `condition` takes a bool, not a list
+      error_message = var.hosts[*].name
+#>                    ^^^^^^^^^^^^^^^^^ error type-mismatch: `error_message` takes a string, not a list
+#> guess: Use `var.hosts[0].name` (only the first)
+    }
+  }
+}
+
+resource "terraform_data" "this" { count = "many" }
+#>                                         ^^^^^^ error type-mismatch: `count` takes a number, not a string
+locals { a = terraform_data.this[*].id }
+
+### These names are only special in some blocks
+locals {
+  condition     = var.hosts[*].name
+  error_message = var.hosts[*].name
+  for_each      = upper(var.name)
+  count         = var.hosts[*].name
+}
+
+resource "other_thing" "this" {
+  logging { enabled = var.hosts[*].name }
+}
+
+### The type of `each.key`
+import {
+  for_each = ["a"]
+  to       = terraform_data.three[each.key]
+  id       = each.key.id
+#>           ^^^^^^^^^^^ error unknown-attribute: `each.key` is a number, so it has no `id`
+}
+
+resource "terraform_data" "this" {
+  for_each = toset(var.hosts)
+#>           ^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ for o in toset(var.hosts) : o.name => o }`
+  input    = each.key.name
+}

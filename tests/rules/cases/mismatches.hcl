@@ -1,0 +1,187 @@
+### A list of another kind
+locals { a = element(var.zones, 0) }
+#>                   ^^^^^^^^^ error type-mismatch: `element` takes a list, not a set
+#> unsafe: Use `tolist(var.zones)`
+
+resource "aws_instance" "this" { security_groups = terraform_data.three[*] }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set of strings, not a list of objects
+#> manual: Use `terraform_data.three[*].id`
+
+locals { a = max(var.ports) }
+#>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
+#> unsafe: Use `max(var.ports...)`
+
+### One value where a list belongs
+locals { a = contains(var.name, "a") }
+#>                    ^^^^^^^^ error type-mismatch: `contains` takes a list, not a string
+#> guess: Use `[var.name]` (a list of one)
+
+locals { a = concat(var.names, "") }
+#>                             ^^ error type-mismatch: `concat` takes lists, not a string
+
+module "child" {
+  source = "./child"
+  rules  = { port = 1 }
+#>         ^^^^^^^^^^^^ error type-mismatch: `rules` takes a list, not an object
+#> unsafe: Use `[{ port = 1 }]`
+}
+#- child/main.tf
+variable "rules" { type = list(object({ port = number })) }
+
+locals { a = element(terraform_data.sorted, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not an object
+#> unsafe: Use `values(terraform_data.sorted)`
+
+locals { a = element({ for name in var.names : name => 1 }, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not a map
+#> unsafe: Use `values({ for name in var.names : name => 1 })`
+
+locals { a = element(merge(var.host, { up = true }), 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not a map
+#> guess: Use `[merge(var.host, { up = true })]` (a list of one)
+#> guess: Use `values(merge(var.host, { up = true }))` (all its attributes)
+
+### An object where one of its members belongs
+resource "aws_instance" "this" { subnet_id = terraform_data.single }
+#>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+#> manual: Use `terraform_data.single.id`
+
+locals { subnet = { id = "a" } }
+resource "aws_instance" "this" { subnet_id = local.subnet }
+#>                                           ^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+
+locals { subnets = { a = { id = "a" } } }
+resource "aws_instance" "this" {
+  for_each  = local.subnets
+  subnet_id = each.value
+#>            ^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+#> manual: Use `each.value.id`
+}
+
+resource "aws_instance" "this" { subnet_id = upper(terraform_data.single) }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not an object
+
+resource "aws_instance" "this" { subnet_id = sensitive(terraform_data.single) }
+#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+
+### A list where one value belongs
+locals { a = upper(var.null_object[*].name) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in var.null_object[*].name : upper(o)]`
+
+locals { a = join(var.names, var.names) }
+#>                ^^^^^^^^^ error type-mismatch: `join` takes a string, not a list
+#> guess: Use `[for o in var.names : join(o, var.names)]` (for each element)
+
+locals { a = cidrsubnets("10.0.0.0/8", var.ports) }
+#>                                     ^^^^^^^^^ error type-mismatch: `cidrsubnets` takes a number, not a list
+#> unsafe: Use `cidrsubnets("10.0.0.0/8", var.ports...)`
+
+locals { a = upper(var.teams.*.users[0]) }
+#>                 ^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>                 ^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+
+### The results of a conditional
+locals { a = var.on ? var.host : [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object, the other a list
+#> unsafe: Use `var.on ? [var.host] : []`
+
+locals { a = var.on ? var.name : [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a string, the other a list
+#> unsafe: Use `var.on ? [var.name] : []`
+
+locals { a = var.on ? var.teams[*].users : var.names }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list of lists, the other a list of strings
+
+### A list in a string
+locals { a = "https://${var.names}" }
+#>                      ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
+#> guess: Use `join(", ", var.names)` (one string for all)
+#> guess: Use `jsonencode(var.names)` (as JSON)
+
+locals { a = ["${var.names}, ${var.name}"] }
+#>               ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
+#> unsafe: Use `formatlist("%s, %s", var.names, var.name)`
+
+locals {
+  a = [<<EOT
+ids: ${var.names}
+#>     ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
+#> guess: Use `join(", ", var.names)` (one string for all)
+#> guess: Use `jsonencode(var.names)` (as JSON)
+EOT
+  ]
+}
+
+### An attribute of a list
+locals { a = aws_instance.web[*].root_block_device.volume_id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `root_block_device` is a list, so it has no `volume_id`
+#> unsafe: Use `aws_instance.web[*].root_block_device[0].volume_id`
+#> unsafe: Use `aws_instance.web[*].root_block_device[*].volume_id`
+#> unsafe: Use `flatten(aws_instance.web[*].root_block_device[*].volume_id)`
+
+locals { a = aws_instance.web[0].metadata_options.http_tokens }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `aws_instance.web[0].metadata_options` is a list, so it has no `http_tokens`
+#> unsafe: Use `aws_instance.web[0].metadata_options[0].http_tokens`
+#> unsafe: Use `aws_instance.web[0].metadata_options[*].http_tokens`
+
+locals {
+  copies = [for host in var.hosts : host]
+  a      = local.copies.name
+#>         ^^^^^^^^^^^^^^^^^ error missing-splat: `local.copies` is a list, so it has no `name`
+#> unsafe: Use `local.copies[*].name`
+#> guess: Use `local.copies[0].name` (only the first)
+}
+
+locals {
+  labels = [tomap({ name = "a" })]
+  a      = local.labels.name
+#>         ^^^^^^^^^^^^^^^^^ error missing-splat: `local.labels` is a list, so it has no `name`
+#> unsafe: Use `local.labels[*].name`
+#> unsafe: Use `local.labels[0].name`
+}
+
+variable "labels" { type = list(map(string)) }
+locals { a = [var.labels.name, var.hosts.name] }
+#>            ^^^^^^^^^^^^^^^ error missing-splat: `var.labels` is a list, so it has no `name`
+#> manual: Use `var.labels[*].name`
+#> guess: Use `var.labels[0].name` (only the first)
+#>                             ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> unsafe: Use `var.hosts[*].name`
+#> guess: Use `var.hosts[0].name` (only the first)
+
+locals { a = [var.hosts][0].name }
+#>           ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `var.hosts` (without the brackets)
+
+locals { a = flatten(var.hosts.nics) }
+#>                   ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `nics`
+#> unsafe: Use `var.hosts[*].nics`
+#> guess: Use `var.hosts[0].nics` (only the first)
+
+### An index of a set
+locals { a = var.teams[*].zones[1] }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: `zones` is a set, so it has no `[1]`
+#> guess: Use `var.teams[*].zones` (all elements)
+
+locals {
+  all = { ids = toset(var.hosts[*].name) }
+  a   = local.all.ids[0]
+#>      ^^^^^^^^^^^^^^^^ error missing-splat: `local.all.ids` is a set, so it has no `[0]`
+#> unsafe: Use `one(local.all.ids)`
+#> manual: Use `tolist(local.all.ids)[0]`
+#> guess: Use `local.all.ids` (all elements)
+}
+
+resource "terraform_data" "store" { input = toset(["a"]) }
+locals { a = terraform_data.store.input[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `terraform_data.store.input` is a set, so it has no `[0]`
+#> unsafe: Use `one(terraform_data.store.input)`
+#> manual: Use `tolist(terraform_data.store.input)[0]`
+#> guess: Use `terraform_data.store.input` (all elements)
+
+locals { a = toset(["a"])[0] }
+#>           ^^^^^^^^^^^^^^^ error missing-splat: `toset(["a"])` is a set, so it has no `[0]`
+#> unsafe: Use `one(toset(["a"]))`
+#> manual: Use `tolist(toset(["a"]))[0]`
+#> guess: Use `toset(["a"])` (all elements)

@@ -1,0 +1,51 @@
+### The wrapper goes with the splat, if the value stays the same
+locals { a = join(",", terraform_data.single[*].id) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.id]`
+
+locals { a = join("", terraform_data.single[*].input) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.input]`
+
+locals { a = terraform_data.single.*.id[var.size] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[var.size]` applies to the whole list, not to each element
+#> safe: Use `(terraform_data.single[*].id)[var.size]`
+
+locals { a = var.null_object.*.name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `(var.null_object[*].name)[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null: `var.null_object.*.name` is empty
+
+locals {
+  pools = [{ disk = { size = 1 } }]
+  a     = element(local.pools[*].disk[*].size, 0)
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `local.pools[*].disk` is a single value
+}
+
+locals { a = [for id in terraform_data.single[*].id : id] }
+#>                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.id]`
+
+locals { a = terraform_data.single[*].id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
+#> unsafe: Use `terraform_data.single.id`
+#> unsafe: Use `(terraform_data.single[*].id)[0]`
+#> unsafe: Use `one(terraform_data.single[*].id)`
+
+variable "pool" { type = object({ ips = list(string) }) }
+locals { a = join(",", var.pool[*].ips) }
+#>                     ^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(var.pool[*].ips)`
+
+locals { a = var.host[*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> unsafe: Use `(var.host[*].name)[0]`
+#> unsafe: Use `one(var.host[*].name)`
+
+locals { a = var.host.*.name[0] }
+#>           ^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `(var.host[*].name)[0]`
+
+locals { a = [for value in var.host : value.name if var.on] }
+#>                                    ^^^^^^^^^^ warning unknown-attribute: `value` is a string, so it has no `name`

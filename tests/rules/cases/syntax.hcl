@@ -1,0 +1,31 @@
+### Addresses
+locals { depends_on = terraform_data.three[*].id }
+
+resource "terraform_data" "this" { depends_on = [data.other_thing.all[*].id] }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
+#> unsafe: Use `data.other_thing.all`
+
+resource "terraform_data" "this" { depends_on = [local.all[*].id] }
+#>                                               ^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
+#> unsafe: Use `local.all`
+
+locals { a = [var.hosts.[*].name, var.hosts[*].name] }
+#>            ^^^^^^^^^^^^^^^^^^ error invalid-splat: Invalid splat syntax
+#> safe: Use `var.hosts[*].name`
+
+locals { a = aws_instance.*.id[0] }
+#>           ^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+
+### Legacy splats
+locals { a = var.hosts.*.name[index(var.names, "a-name-that-is-rather-long")] }
+#>           ^^^^^^^^^^^^^^^^ information legacy-splat-index: The index applies to the whole list, not to each element
+#> safe: Use `var.hosts[index(var.names, "a-name-that-is-rather-long")].name`
+
+locals { a = false ? var.hosts.*.nics[0] : [] }
+#>                   ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> unsafe: Use `var.hosts[0].nics`
+#> alternative: Use `var.hosts[*].nics[0]` (for each element)
+
+locals { a = false ? terraform_data.single[*].id : [] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.id]`

@@ -1,0 +1,43 @@
+### One typo away
+variable "nic" { type = object({ address = string }) }
+locals { a = var.nic.addres }
+#>           ^^^^^^^^^^^^^^ error unknown-attribute: `var.nic` has no `addres`
+#> unsafe: Use `var.nic.address`
+
+variable "nic" { type = object({ hostname = string }) }
+locals { a = var.nic.hotname }
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `var.nic` has no `hotname`
+#> unsafe: Use `var.nic.hostname`
+
+### Only a valid name is offered
+locals { a = { "first name" = 1 }["first nmae"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ "first name" = 1 }` has no `first nmae`
+
+### Too far away, or secret
+locals { a = { a = 1 }.b }
+#>           ^^^^^^^^^^^ error unknown-attribute: `{ a = 1 }` has no `b`
+
+locals { a = var.host.namespace }
+#>           ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `namespace`
+
+locals { a = var.host.na }
+#>           ^^^^^^^^^^^ error unknown-attribute: `var.host` has no `na`
+
+locals { a = var.host.eman }
+#>           ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `eman`
+
+locals { a = sensitive({ name = 1 }).nmae }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `sensitive({ name = 1 })` has no `nmae`
+
+### The name belongs to the element, but only right after the loop variable
+locals { a = [for host in var.hosts : host.nics[0].name] }
+#>                                    ^^^^^^^^^^^^^^^^^ warning unknown-attribute: `host.nics[0]` has no `name`
+
+locals { a = [for host in var.hosts : host.name.port] }
+#>                                    ^^^^^^^^^^^^^^ warning unknown-attribute: `host.name` is a string, so it has no `port`
+
+resource "terraform_data" "this" {
+  for_each = var.sites
+  input    = each.value.name.ips
+#>           ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `each.value.name` is a string, so it has no `ips`
+}

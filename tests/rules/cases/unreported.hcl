@@ -1,0 +1,105 @@
+### These fail with the defaults, but such a default is mostly a placeholder that callers replace
+variable "groups" { default = ["a"] }
+resource "aws_instance" "this" { security_groups = [var.groups] }
+
+resource "terraform_data" "this" { count = var.null_list[0].name == "" ? 0 : 1 }
+
+variable "pool" { default = { name = "a" } }
+locals { a = var.pool.size }
+
+variable "label" {
+  type    = string
+  default = null
+}
+locals { a = [for name in ["a"] : upper(var.label)] }
+
+variable "pools" { default = { a = { ips = [] } } }
+resource "terraform_data" "this" {
+  for_each = var.pools
+  input    = each.value.ips[0]
+}
+
+variable "n" { default = 1 }
+resource "terraform_data" "few" { count = var.n }
+locals { a = terraform_data.few[1].id }
+
+variable "ids" { default = [] }
+resource "terraform_data" "store" {
+  count = 1
+  input = var.off ? ["a"] : []
+}
+locals { a = terraform_data.store[0].input[0] }
+
+variable "key" { default = 0 }
+locals { a = terraform_data.sorted[var.key].id }
+
+### These fail because of a module's argument that isn't followed that far
+module "child" {
+  source = "./child"
+  on     = false
+}
+resource "terraform_data" "this" { count = module.child.size }
+locals { a = terraform_data.this[0].id }
+#- child/main.tf
+variable "on" {}
+output "size" { value = var.on ? 1 : 0 }
+
+module "child" {
+  source = "./child"
+  ids    = terraform_data.one[*].id
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+resource "terraform_data" "this" { count = length(var.ids) > 1 ? 1 : 0 }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
+  ids    = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "ids" {}
+output "id" { value = var.ids[5] }
+
+module "child" {
+  source = "./child"
+  id     = ["a"]
+}
+#- child/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
+
+module "child" {
+  source = "./child"
+  pool   = { ids = terraform_data.three[*].id, label = "" }
+}
+#- child/main.tf
+variable "pool" {}
+resource "terraform_data" "this" { count = var.pool.label == "" ? 0 : 1 }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "id" {}
+module "inner" {
+  source = "./inner"
+  id     = [length(var.id)]
+}
+#- child/inner/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
+
+### These are left to `validate`
+import {
+  to = terraform_data.single
+  id = each.value
+}
+
+resource "terraform_data" "this" {
+  lifecycle { replace_triggered_by = [terraform_data.three[count.index]] }
+}
+
+locals { a = contains(var.hosts[*].name) }
