@@ -1,0 +1,36 @@
+import pytest
+
+from splat_ls.lint.suppression import Suppressions
+from splat_ls.rules import RULES
+from splat_ls.text.document import Document
+from tests.rules.support import findings_of
+
+
+@pytest.mark.parametrize(
+    ("comment", "left"),
+    [
+        ("splat-ls: ignore legacy-index", ["legacy-splat"]),
+        ("splat-ls: ignore syntax-error, legacy-index", ["legacy-splat"]),
+        ("splat-ls: ignore until the upgrade", []),
+        ("tflint-ignore: terraform_deprecated_index", []),
+        ("tflint-ignore: terraform_unused_declarations", ["legacy-splat", "legacy-index"]),
+    ],
+)
+def test_codes_without_brackets(comment, left):
+    found = findings_of({"main.tf": f"locals {{ a = [var.a.*.id, var.b.0] }} # {comment}\n"})
+    assert [finding.code for _, finding in found] == left
+
+
+@pytest.mark.parametrize(
+    ("comment", "warnings"),
+    [
+        ("# splat-ls: see the manual", []),
+        ("# splat-ls: disable[map-splat]", ["Unknown comment `splat-ls: disable`. Did you mean `ignore`?"]),
+        ("/* splat-ls: disable */", ["Unknown comment `splat-ls: disable`. Did you mean `ignore`?"]),
+        ("# splat-ls: ignore[null]", ["Unknown rule `null`. Did you mean `nullable-list-splat`?"]),
+        ("# splat-ls: ignore[n]", ["Unknown rule `n`."]),
+    ],
+)
+def test_mistakes(comment, warnings):
+    comments = Suppressions(Document(comment), [rule.code for rule in RULES])
+    assert [message for _, message in comments.mistakes()] == warnings

@@ -1,0 +1,80 @@
+"""Declarations in JSON, override and test files, and those that are unfinished."""
+
+import json
+
+import pytest
+
+from splat_ls.module.module_index import ModuleCall
+from tests.module.support import module_of
+from tests.rules.support import findings_of
+
+
+@pytest.mark.parametrize(
+    ("written", "value"),
+    [("C:\\new", "C:\\new"), ('${length("a\\n")}', 2), ("${1}", 1)],
+)
+def test_strings_in_json_have_no_escapes_of_their_own(written, value):
+    module = module_of({"main.tf.json": json.dumps({"locals": {"a": written}})})
+    assert module.value("local.a").data == value
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"main.tf.json": '{ "variable": { "size": { "default": 2 } } }'},
+        {"main.tf": 'variable "size" { default = 2 }', "terraform.tfvars.json": "[3]"},
+        {"main.tf": 'variable "size" { default = 2 }', "terraform.tfvars.json": "{"},
+        {"main.tf": 'variable "size" { default = 2 }\nprovider { version = "1" }'},
+        {"variables.tf": 'variable "size" { default = 1 }', "override.tf": 'variable "size" { default = 2 }'},
+    ],
+)
+def test_default(files):
+    assert module_of(files).by_default.value("var.size").data == 2
+
+
+def test_default_of_an_unfinished_type():
+    module = module_of('variable "size" {\ndefault = 2\ntype = list(\n}')
+    assert not module.by_default.value("var.size").is_wholly_known
+
+
+@pytest.mark.parametrize(
+    ("arguments", "calls"),
+    [
+        ('source = "a/b/c"\nversion = "1.0"', [ModuleCall("a", "a/b/c", "1.0")]),
+        ('source = "./a"\nversion = null', [ModuleCall("a", "./a")]),
+        ("source = local.cycle", []),
+        ("source = local.undeclared", []),
+        ("source = output.path", []),
+    ],
+)
+def test_source_of_a_call(arguments, calls):
+    others = 'locals { cycle = local.cycle }\noutput "path" { value = "./a" }\n'
+    module = module_of(f'{others}module "a" {{\n{arguments}\n}}\n')
+    assert list(module.sources.index.calls()) == calls
+
+
+def test_override_of_a_block_that_may_have_count():
+    files = {"override.tf": 'resource "terraform_data" "a" { input = count.index }\n'}
+    assert findings_of(files, path="override.tf") == []
+
+
+@pytest.mark.parametrize(
+    ("header", "codes"),
+    [
+        ('variables { host = { name = "a" } }', ["unknown-attribute"]),
+        ('variable "host" { type = object({ name = string }) }', ["unknown-attribute"]),
+        ('variable "host" {}', []),
+        ("variable {}", []),
+    ],
+)
+def test_variables_of_a_test_file(header, codes):
+    files = {"main.tf": "", "a.tftest.hcl": header + '\nrun "a" {\nvariables { name = var.host.nmae }\n}\n'}
+    assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == codes
+
+
+def test_run_with_the_name_of_a_variable():
+    files = {
+        "main.tf": 'variable "host" { type = object({ name = string }) }',
+        "a.tftest.hcl": 'run "host" {\nassert { condition = var.host.nmae == "a" }\n}\n',
+    }
+    assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == ["unknown-attribute"]
