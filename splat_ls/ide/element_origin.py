@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.ide.wording import each_element_of, elements, quoted_source
+from splat_ls.ide.wording import each_element_of, elements, quoted_source, value_noun
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, Variable, unwrap
 
@@ -10,15 +10,16 @@ from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tu
 def element_origin(collection: Context) -> str | None:
     """Says what a loop variable or `each.value` is: ``each element of `var.disks` ``. None if there's no telling."""
     origin = _origin(collection)
-    element = only_element(origin)
-    code = quoted_source(element or origin)
-    if code is None:
-        return None
-    if element:
-        return f"the only element, {code}"
-    if origin.node is collection.node:
-        return each_element_of(origin)
-    return f"an {elements(origin, origin.expression).name} of {code}"  # Not "each": some may be left out.
+    match origin.node:
+        case For(source=source, body=body, grouping=False):
+            owner = _an_element_of(_origin(origin.inside(source).unwrapped))
+            return f"the {value_noun(origin.inside(body))} built for {owner}" if owner else None
+    if element := only_element(origin):
+        code = quoted_source(element)
+        return f"the only element, {code}" if code else None
+    if origin is not collection:
+        return _an_element_of(origin)  # Not "each": some may be left out.
+    return each_element_of(origin) if quoted_source(origin) else None
 
 
 def nonempty_branch(context: Context) -> Context:
@@ -41,6 +42,11 @@ def only_element(collection: Context) -> Context | None:
         case Call(name="toset", arguments=(list_,), expand=False):
             return only_element(collection.inside(list_).unwrapped)
     return None
+
+
+def _an_element_of(collection: Context) -> str | None:
+    code = quoted_source(collection)
+    return f"an {elements(collection, collection.expression).name} of {code}" if code else None
 
 
 def _origin(collection: Context) -> Context:
