@@ -122,7 +122,7 @@ def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects
     if call.expand and argument.node is call.arguments[-1]:
         change = change.nested(-1)  # In `concat(lists...)`, the elements are the arguments.
     if change.depth < 0:
-        return
+        return  # Only the type of the expanded list changes, and the function never sees that.
     values = _argument_values(result, call)
 
     if name in ("contains", "index"):
@@ -244,7 +244,7 @@ def _after_steps(traversals: Iterable[Context], change: TypeChange) -> _Effects:
         steps_before_splat = found[0].site.marker if found else len(context.node.steps)
         remaining = change.nested(-steps_before_splat)
         if remaining.depth < 0:
-            continue
+            continue  # `[for h in x : h.disk][0][*]` only reads an element, which keeps its type.
         if any(not splat.site.each_steps and not splat.source_value.is_sequence for splat in found):
             remaining = remaining.nested(1)  # `object[*]` wraps its source in a list.
         yield context, remaining
@@ -280,7 +280,7 @@ def _are_uniform(types: Sequence[Type]) -> bool:
     """Returns whether unifying types converts nothing but tuples to lists and objects to maps."""
     typed = [type_ for type_ in types if type_.kind is not Kind.UNTYPED]
     if not typed:
-        return True
+        return True  # The elements of `[]` and `[]`.
     kinds = {kind for type_ in typed for kind in type_.kinds or [Kind.UNKNOWN]}
     names = typed[0].shape
     if kinds == {Kind.OBJECT} and names and all(type_.shape == names for type_ in typed):
@@ -288,6 +288,7 @@ def _are_uniform(types: Sequence[Type]) -> bool:
         by_attribute = zip(*map(_member_types, typed), strict=True)
         return all(map(_are_uniform, by_attribute))
     if kinds <= {Kind.LIST, Kind.TUPLE} or kinds <= {Kind.MAP, Kind.OBJECT} or kinds == {Kind.SET}:
+        # In `on ? x[*].name : ["a"]`, it's the elements that have to agree.
         return _are_uniform([member for type_ in typed for member in _member_types(type_)])
     if len(kinds) == 1 and kinds <= SCALARS:
         return True

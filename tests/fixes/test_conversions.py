@@ -27,6 +27,77 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("(var.list)[$0*].name", "[for o in(var.list) : o.name]"),
         ("e$0lement(var.list[*].name, 0)", "var.list[0].name"),
         ('try(e$0lement(module.counted[*].name, 0), "")', 'try(module.counted[0].name, "")'),
+        ("var.list[$0*].disk[*].size", "[for o in var.list : o.disk == null ? [] : [o.disk.size]]"),
+        ("try(var.list[$0*].nics[*].ip, [])", "try([for o in var.list : [for nic in o.nics : nic.ip]], [])"),
+        (
+            "try(local.tuple[$0*].disk[*].size, [])",
+            "try([for o in local.tuple : o.disk == null ? [] : [o.disk.size]], [])",
+        ),
+        ("[f$0or h in var.list : h.nics[*].ip]", "var.list[*].nics[*].ip"),
+        ("try(local.mixed[$0*].ips, [])", "try([for o in local.mixed : o.ips], [])"),
+        ("null[$0*]", "[]"),
+        ("var.list[$0*]", "[for o in var.list : o]"),
+        ('try([f$0or h in var.list : h.name], ["none"])', 'try(var.list[*].name, ["none"])'),
+        ('try([f$0or h in var.map : h.name], ["none"])', 'try(values(var.map)[*].name, ["none"])'),
+        ("var.list.$0*.name[*] == []", "tolist([for o in var.list : o.name])[*] == []"),
+        ("local.known[$0*].name == var.one.ips", "tolist([for o in local.known : o.name]) == var.one.ips"),
+        ("{ a = 1 }[$0*].a == []", "[for o in [{ a = 1 }] : o.a] == []"),
+        ("var.list[$0*].name == []", "tolist([for o in var.list : o.name]) == []"),
+        ("concat(var.list[*].port, [f$0or h in var.list : h.ips]...)", "concat(var.list[*].port, var.list[*].ips...)"),
+        (
+            "concat([f$0or h in var.list : h.name], var.list[*].ips...) == []",
+            "concat(flatten(var.list[*].name), var.list[*].ips...) == []",
+        ),
+        (
+            "flatten([{ a = [f$0or h in var.list : h.name] }]) == []",
+            "flatten([{ a = flatten(var.list[*].name) }]) == []",
+        ),
+        ("flatten([[f$0or h in var.list : h.name]]) == []", "flatten([var.list[*].name]) == []"),
+        ("flatten([f$0or h in var.list : h.nics]) == []", "flatten(var.list[*].nics) == []"),
+        (
+            "flatten([f$0or h in var.list : [for nic in h.nics : nic.ports]]) == []",
+            "flatten(var.list[*].nics[*].ports) == []",
+        ),
+        ("one([f$0or h in var.list : h.name])", "one(var.list[*].name)"),
+        ("one([f$0or h in var.list : h.name])[*]", "one(flatten(var.list[*].name))[*]"),
+        (
+            'templatefile("a.tftpl", { names = [f$0or h in var.list : h.name] }) == var.any',
+            'templatefile("a.tftpl", { names = var.list[*].name }) == var.any',
+        ),
+        ("reverse([f$0or h in var.list : h.name]) == []", "reverse(flatten(var.list[*].name)) == []"),
+        ("sort([f$0or h in var.list : h.name]) == []", "sort(var.list[*].name) == []"),
+        ("({ a = [f$0or h in var.list : h.name] }[*])[0].a == []", "({ a = flatten(var.list[*].name) }[*])[0].a == []"),
+        ("([f$0or h in var.list : h.ips][*])[0] == []", "((var.list[*].ips)[*])[0] == []"),
+        ("([f$0or h in var.list : h.disk][0][*]) == []", "((var.list[*].disk)[0][*]) == []"),
+        (
+            "[for a in [[f$0or h in var.list : h.name]] : [for b in [[1]] : b == []]]",
+            "[for a in [var.list[*].name] : [for b in [[1]] : b == []]]",
+        ),
+        ("contains([f$0or h in var.list : h.ips], var.one.ips)", "contains(var.list[*].ips, var.one.ips)"),
+        ("[f$0or h in var.list : h.ips][0] == []", "(var.list[*].ips)[0] == []"),
+        ("[f$0or h in var.list : h.name] == null", "var.list[*].name == null"),
+        (
+            "var.on ? { a = [f$0or h in var.list : h.name], b = 1, c = [] } : { a = [], b = 2, c = [] }",
+            "var.on ? { a = var.list[*].name, b = 1, c = [] } : { a = [], b = 2, c = [] }",
+        ),
+        (
+            "var.on ? { a = [f$0or h in var.list : h.name] } : { b = var.one.ips, c = [] }",
+            "var.on ? { a = var.list[*].name } : { b = var.one.ips, c = [] }",
+        ),
+        ("var.on ? [f$0or h in var.list : h.name] : var.one.ips", "var.on ? var.list[*].name : var.one.ips"),
+        ("var.on ? [f$0or h in var.list : h.zones] : [var.one.zones]", "var.on ? var.list[*].zones : [var.one.zones]"),
+        ("var.on ? [f$0or h in var.list : h.tags] : [var.one.tags]", "var.on ? var.list[*].tags : [var.one.tags]"),
+        ("var.on ? [[f$0or h in var.list : h.name], 1] : [[], 2]", "var.on ? [flatten(var.list[*].name), 1] : [[], 2]"),
+        (
+            "var.on ? [f$0or h in var.list : h.name] : flatten(var.any)",
+            "var.on ? flatten(var.list[*].name) : flatten(var.any)",
+        ),
+        ("flatten([[f$0or h in var.list : h.ips]]) == var.any", "flatten([var.list[*].ips]) == var.any"),
+        ("{ a = [f$0or h in var.list : h.name], b = 1 }.b == var.any", "{ a = var.list[*].name, b = 1 }.b == var.any"),
+        ("var.on ? [f$0or h in var.list : h.port] : var.one.ips", "var.on ? flatten(var.list[*].port) : var.one.ips"),
+        ("([f$0or h in var.list : h.disk][*])[0] == var.any", "((var.list[*].disk)[*])[0] == var.any"),
+        ("({ a = [f$0or h in var.list : h.ips] }[*].a)[0][0] == []", "({ a = var.list[*].ips }[*].a)[0][0] == []"),
+        ('[f$0or h in var.list : h.name] != "a"', 'var.list[*].name != "a"'),
     ],
 )
 def test_converted(expression: str, expected: str) -> None:
@@ -54,6 +125,17 @@ def test_converted(expression: str, expected: str) -> None:
         ("can([f$0or h in var.any : h.name])", "may not be a list"),
         ("[f$0or h in var.list : h.disk[*].size]", "A splat would fail"),
         ("[f$0or h in var.list : h.name # why\n]", "A comment"),
+        ("try(var.list[$0*].disk[*].size, [])", "`try` and `can`"),
+        ("[f$0or h in var.list : h.name[*]]", "A splat would fail"),
+        ("[f$0or h in var.list : h.tags[*]]", "A splat would fail"),
+        ("[var.list, null][var.any][$0*].name", "may not be a list"),
+        ('try([f$0or h in [var.list, null][var.any] : h.name], ["none"])', "may not be a list"),
+        ('try(var.any[$0*].name, ["none"])', "may not be a list"),
+        ("var.any.$0*.nics[0] == []", "`==`"),
+        ("var.any[$0*].name == []", "`==`"),
+        ("var.on ? var.one.zones : [f$0or h in var.list : h.ips]", "the conditional"),
+        ("concat(var.list[$0*].name, var.list[*].port)", "`concat`"),
+        ("var.on ? [f$0or h in var.any : h.name] : [for h in var.any : h.id]", "the conditional"),
     ],
 )
 def test_refused(expression: str, reason: str) -> None:
@@ -76,6 +158,13 @@ def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
     child = 'variable "typed" { type = list(string) }\nvariable "untyped" {}\nlocals { a = var.typed == var.untyped }\n'
     converted, _ = rewrites(block % "[f$0or h in var.list : h.name]", {**FILES, "m/main.tf": child})
     assert converted == [block % ("flatten(var.list[*].name)" if needs_tuple else "var.list[*].name")]
+
+
+@pytest.mark.parametrize(("repetition", "key"), [("count = 1", "0"), ("for_each = { a = 1 }", '"a"')])
+def test_readers_of_an_instance(repetition, key):
+    block = f'resource "terraform_data" "a" {{\n  {repetition}\n  input = {LOOP}\n}}\n'
+    (reason,) = rewrites(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[1]
+    assert "`==`" in reason
 
 
 def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
