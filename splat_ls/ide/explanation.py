@@ -8,10 +8,9 @@ from splat_ls.ide.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.loop_sentence import loop_sentence
 from splat_ls.ide.mistake import find_caveat, find_mistake
 from splat_ls.ide.shape import Shape, shape_of
-from splat_ls.ide.splat_sentence import WHOLE_MAP, own_source, splat_sentence
+from splat_ls.ide.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
 from splat_ls.semantic.context import Context, Splat, splats
-from splat_ls.semantic.messages import as_code
-from splat_ls.splat.from_for import from_for, is_over_one_value
+from splat_ls.splat.from_for import from_for
 from splat_ls.splat.site import Role
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, For, Traversal
@@ -68,7 +67,7 @@ def meaning(context: Context) -> Explanation | None:
 
 def _equivalent_splat(context: Context, loop: For) -> str | None:
     code = from_for(loop, context.source_text, context.scope)
-    if code is None or is_over_one_value(loop, context.scope):
+    if code is None:
         return None
     splat = parse_expression(code)
     if splat and context.value(splat).error:
@@ -79,7 +78,7 @@ def _equivalent_splat(context: Context, loop: For) -> str | None:
 def _wrapped_map(splat: Splat) -> Explanation:
     """Explains the splat of a map, which may be on purpose: `concat(var.tags[*], [])`."""
     if splat.site.each_steps or splat.site.rest or splat.site.outer:
-        return Explanation(f"{as_code(own_source(splat))} is a map, not a list")
+        return Explanation(f"{source_phrase(splat)} is a map, not a list")
     source = splat.source_text
     if splat.source_value.null is Nullness.NEVER:
         return Explanation(WHOLE_MAP, equivalent=f"[{source}]")

@@ -106,7 +106,7 @@ def _indexable_splat(context: Context, node: Expression) -> Splat | None:
         return None
     splat = found[0]
     if splat.site.rest or not all(isinstance(step, AttributeStep) for step in splat.site.each_steps):
-        return None
+        return None  # `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` doesn't.
     if splat.source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
         return None  # A set has no index.
     if context.enclosing_try and not never_fails(splat.source_value, splat.site.each_steps):

@@ -33,7 +33,7 @@ class _Loop:
 
     @property
     def source(self) -> Context:
-        return self.context.inside(self.node.source)
+        return self.context.inside(self.node.source).unwrapped
 
     @property
     def body(self) -> Context:
@@ -66,11 +66,6 @@ class _Loop:
         if self.own_noun == found.name and self.node.condition is None:
             return found.each
         return f"each {self.own_noun}" if self.own_noun else each_element_of(self.source)
-
-    @property
-    def is_named(self) -> bool:
-        """Whether there's a better phrase than a bare "each element"."""
-        return bool(self.own_noun or quoted_source(self.source))
 
     @property
     def is_opaque(self) -> bool:
@@ -173,8 +168,8 @@ def _map_sentence(loop: _Loop, key: Expression) -> str:
     keeps_values = loop.path_to(loop.node.body) == ""
     if keeps_keys and keeps_values and condition:
         return f"A map with {_subset(loop, condition, noun='entries')}"
-    if keeps_values and not loop.is_named and not loop.code(key):
-        return ""  # "A map with each element"
+    if keeps_values and not _keyed_by(loop):
+        return ""  # If the key is too long to quote, only "A map with each host" is left.
     return f"A map {_mapping(loop, key)}{_filter([loop])}"
 
 

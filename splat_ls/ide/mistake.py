@@ -8,7 +8,7 @@ from typing import Final
 
 from splat_ls.evaluate.inference import UNEXPECTED_TYPE, Expectation, infer
 from splat_ls.fixes.fix import Fix
-from splat_ls.ide.splat_sentence import WHOLE_MAP, own_source
+from splat_ls.ide.splat_sentence import WHOLE_MAP, source_phrase
 from splat_ls.lint.checker import check_attribute
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.settings import Settings, Severity
@@ -78,12 +78,6 @@ def find_caveat(context: Context) -> str | None:
     for splat in splats(context):
         if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
             return f"Fails when {as_code(splat.source_text)} is null"
-    spans = [splat.span for splat in splats(context)]
-    if not spans:
-        return None
-    for finding in _findings(context):
-        if finding.code in _CAVEATS and finding.span in spans:
-            return finding.message
     return None
 
 
@@ -144,7 +138,7 @@ def _map_sentence(subject: Context, *, fails: bool) -> str | None:
         return None
     source = splat.source_value
     kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
-    sentence = f"{as_code(own_source(splat))} is {kind}"
+    sentence = f"{source_phrase(splat)} is {kind}"
     if fails:
         return sentence
     return f"{sentence}, not a list" if splat.site.each_steps else WHOLE_MAP

@@ -47,7 +47,7 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
     """Explains the name left of an `=`: `count`, `for_each`, or a local that's built from a splat or `for`."""
     placed = attribute.placed
     block = placed.blocks[-1]
-    if placed.attribute.value is None or attribute.inference.value.error:
+    if placed.attribute.value is None or attribute.root.value().error:
         return None
     root = attribute.root.unwrapped
     if block.type == "locals":

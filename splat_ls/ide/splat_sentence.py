@@ -36,7 +36,13 @@ def splat_sentence(found: Sequence[Splat]) -> str:
     return capitalized(sentence)
 
 
-def own_source(splat: Splat) -> str:
+def source_phrase(splat: Splat) -> str:
+    """Names a splat's source, to start a sentence. The second splat of `x[*][*]` has no code for that."""
+    source = _own_source(splat)
+    return as_code(source) if source else "Each element"
+
+
+def _own_source(splat: Splat) -> str:
     """Returns the code left of the star; of a splat in a splat, from where the element comes in."""
     if splat.site.outer is None:
         return splat.source_text
@@ -132,7 +138,7 @@ def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
 
 def _of_inner_list(inner: Splat, each: str) -> str:
     """Returns the sentence for `hosts[*].nics[*].ip`, where both `nics` and `ip` can be absent."""
-    source = own_source(inner)
+    source = _own_source(inner)
     path = inner.each_code
     if source and path:
         return f"a list of lists: {of_path(path)} each of {as_code(source)}, for {each}"
@@ -145,7 +151,7 @@ def _of_inner_list(inner: Splat, each: str) -> str:
 
 def _of_inner_value(inner: Splat, each: str) -> str:
     """Returns the sentence for `hosts[*].gpu[*].id`, where `gpu` is one value or null."""
-    source = own_source(inner)
+    source = _own_source(inner)
     if inner.source_value.null is Nullness.NEVER:
         value = as_code(source) if source else "the value"
         return f"a list of lists with one element each: {value} isn't a list"

@@ -36,6 +36,7 @@ def offered(value: str) -> list[str]:
     [
         ("var.pools[*].$0", ["labels map(string)", "node-pool string", "taints list(object({ key = string }))"]),
         ("var.pools.*.$0", ["node-pool string"]),
+        ("var.pools.*.taints[0][0].$0", ["key string"]),
         ("var.pools[*].taints[*].$0", ["key string"]),
         ("var.pools[*].taints[0].$0", ["key string"]),
         ("[for pool in var.pools : pool.$0]", ["node-pool string"]),
@@ -78,6 +79,14 @@ resource "a" "b" {{
     assert list(found.types if found else ()) == names
 
 
+def test_nothing_outside_an_attribute():
+    assert completion("# var.pools[*].$0")[1] is None
+
+
+def test_untyped_attributes_that_a_loop_adds():
+    assert offered("[for o in var.untyped : merge(o, { owner = o.team })][*].$0") == ["owner any"]
+
+
 def test_the_most_used_ones_come_first() -> None:
     assert [each.split()[0] for each in offered("aws_subnet.private[*].$0")[:3]] == [
         "id",
@@ -93,6 +102,8 @@ def test_the_most_used_ones_come_first() -> None:
         "aws_instance.web[0].$0",
         "aws_instance.$0",
         "var.$0",
+        '[{ "not a name" = 1 }][*].$0',
+        "[sensitive({ secret = 1 })][*].$0",
         "aws_instance.web[*]$0",
         "aws_instance.web[*].added_next_year.$0",
         "aws_unheard_of.new[*].$0",

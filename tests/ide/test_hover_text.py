@@ -13,7 +13,7 @@ FOLDER = Path(__file__).parent / "hovers"
 DECLARATIONS = (FOLDER / "declarations.txt").read_text("utf-8")
 EXAMPLES = [
     example
-    for topic in ("loops", "names", "repetition")
+    for topic in ("calls", "loops", "mistakes", "names", "repetition", "shapes", "splats")
     for example in (FOLDER / f"{topic}.txt").read_text("utf-8").split("\n\n")
 ]
 

@@ -24,6 +24,7 @@ locals {
   first  = local.nested[*].size
 }
 resource "aws_subnet" "keyed" { for_each = var.zones }
+module "two" { count = 2 }
 resource "aws_subnet" "two" { count = 2 }
 resource "aws_subnet" "switch" { count = var.on ? 1 : 0 }
 """
@@ -45,6 +46,10 @@ def titles(marked):
         ("aws_subnet.two[$0*].added_next_year", "Convert to a `for` expression"),
         ("var.disks.$0*.size[0]", "Convert to a `for` expression"),
         ("[$0for disk in var.disks : disk.size]", "Convert to a splat"),
+        ("null[$0*]", "Convert to a `for` expression"),
+        ("[$0for subnet in aws_subnet.keyed : subnet.id]", "Convert to a splat"),
+        ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
+        ('try($0join("", terraform_data.switch[*].id), "none")', 'Convert to `try(terraform_data.switch[0].id, "")`'),
         ("[$0for o in var.untyped : o.size]", "Convert to a splat (if it's a list)"),
         ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
@@ -79,10 +84,36 @@ def test_none_for_code_that_fails(marked):
         '$0join("", aws_subnet.two[*].id)',
         '$0join("", terraform_data.switch[*].input.port)',
         'try($0join("", aws_subnet.switch[*].outpost_arn), "none")',
+        '$0element(concat(var.untyped, [""]), 0)',
+        "$0element(concat(aws_subnet.two[*].id, var.untyped), 0)",
+        "$0element(concat(aws_subnet.two[*].id, []), 0)",
+        "$0element(module.two.*.ids[0], 0)",
+        "$0element(module.two[*].ids[0], 0)",
+        "$0element(toset(var.disks)[*].size, 0)",
+        "$0length(aws_subnet.two) > 0 ? aws_subnet.two[0].id : null",
+        "$0length(var.untyped) > 0 ? var.untyped[0].id : null",
+        '$0length(aws_subnet.switch) > 0 ? "on" : null',
+        "$0length(aws_subnet.switch) > 0 ? aws_subnet.two[0].id : null",
+        "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[var.number].id : null",
     ],
 )
-def test_join_stays_if_its_value_could_change(marked):
+def test_an_idiom_stays_if_its_value_could_change(marked):
     assert titles(marked) == []
+
+
+@pytest.mark.parametrize(
+    ("count", "marked", "is_offered"),
+    [
+        (2, "$0element(aws_subnet.two[*].id, count.index)", True),
+        (3, "$0element(aws_subnet.two[*].id, count.index)", False),
+        (2, "$0element(reverse(var.disks)[*].size, count.index)", False),
+        (2, "[for count in var.untyped : $0element(aws_subnet.two[*].id, count.index)]", False),
+    ],
+)
+def test_element_only_becomes_an_index_if_it_never_wraps_around(count, marked, is_offered):
+    block = f'resource "terraform_data" "a" {{\n  count = {count}\n  input = {marked}\n}}\n'
+    converted, _ = rewrites(block, {"main.tf": DECLARATIONS})
+    assert bool(converted) is is_offered
 
 
 @pytest.mark.engine

@@ -1,0 +1,40 @@
+"""Which of the actions that aren't a finding's own fix an editor offers, and where."""
+
+import pytest
+
+from tests.server.editor import Editor
+
+BLOCKS = """
+resource "terraform_data" "web" { count = 2 }
+variable "hosts" { type = list(object({ name = string, ips = list(string) })) }
+"""
+
+
+@pytest.fixture
+def menu(tmp_path):
+    """Returns a function that lists the titles at the `$0` in the values of some outputs."""
+
+    def titles(*values):
+        text = BLOCKS + "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+        file = Editor(tmp_path).open("main.tf", text.replace("$0", ""))
+        return [action["title"] for action in file.actions(text.index("$0"))]
+
+    return titles
+
+
+@pytest.mark.parametrize(
+    ("values", "is_offered"),
+    [
+        (["var.hosts.$0*.name", "var.hosts.*.ips"], True),
+        (["var.hosts.$0*.name"], False),
+        (["var.hosts.$0*.name", "var.hosts.[*].name"], False),
+        (["var.hosts.$0*.name", "var.hosts.*.ips[0]"], False),
+        (["var.hosts.*.name", "var.hosts.*.ips", "$01"], False),
+    ],
+)
+def test_replacing_all_legacy_splats(menu, values, is_offered):
+    assert any(title.startswith("Replace all") for title in menu(*values)) is is_offered
+
+
+def test_fix_all_is_not_in_the_menu(menu):
+    assert menu("var.hosts.*.name", "$01") == []
