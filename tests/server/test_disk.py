@@ -66,6 +66,15 @@ async def test_a_var_file_is_added_and_changed(editor):
     await editor.until(lambda: file.codes == [])
 
 
+async def test_a_mistake_in_a_caller_is_repaired(editor):
+    call = 'module "m" { source = "../child" }\n'
+    write(editor.root, {"a/main.tf": call + 'resource "terraform_data" "a" { for_each = ["x"] }\n'})
+    editor.open("child/main.tf", "")
+    await editor.until(lambda: editor.codes("a/main.tf") == ["for-each-list"])
+    change_on_disk(editor, {"a/main.tf": call})
+    await editor.until(lambda: editor.codes("a/main.tf") == [])
+
+
 def test_the_setting_var_files_applies_at_once_and_to_unsaved_text(tmp_path):
     write(tmp_path, {"env/prod.tfvars": "on = false\n"})
     editor = Editor(tmp_path)
