@@ -40,6 +40,7 @@ def replaced(expression: str, old: str, new: str) -> str | None:
         ("x ? 1 : f()", "a ? b : c", "x ? 1 : a ? b : c"),
         ("{ f() = 1 }", "x[0].a", "{ (x[0].a) = 1 }"),
         ("f()-1", "x.a", "x.a -1"),
+        ("f()-1", "x[0]", "x[0]-1"),
         ("[{ a = f() }]", "x\n.a", "[{ a = (x\n  .a) }]"),
         ("[f()]", "x\n.a", "[x\n  .a]"),
         ("f()", "a b", None),
@@ -56,6 +57,7 @@ def test_a_step() -> None:
 
 def test_a_keyword_stays_apart() -> None:
     assert replaced("[for o in[a] : o]", "[a]", "a") == "[for o in a : o]"
+    assert replaced("[for o in[a] : o]", "[a]", "[b]") == "[for o in[b] : o]"
 
 
 @pytest.mark.parametrize(

@@ -3,8 +3,9 @@
 import pytest
 
 from splat_ls.lint.checker import is_trivial
+from splat_ls.lint.violations import violations
+from splat_ls.rules import RULES
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.semantic.defaults import reads_optional
 from tests.module.support import module_of
 
 FILES = {
@@ -13,7 +14,12 @@ variable "names" { type = list(string) }
 resource "terraform_data" "single" {}
 resource "terraform_data" "some" { count = length(var.names) }
 module "child" { source = "./child" }
-locals { nothing = try(var.names[0], null) }
+variable "label" {
+  type    = string
+  default = null
+}
+locals { pair = [1, 2] }
+locals { nothing = try(jsondecode(terraform_data.single.id), null) }
 """,
     "child/main.tf": """
 variable "any" {}
@@ -47,15 +53,22 @@ def test_inference(block, is_skipped):
 
 
 @pytest.mark.parametrize(
-    ("value", "needs_defaults"),
+    ("block", "needs_defaults"),
     [
-        ("terraform_data.some[0].id", True),
-        ("terraform_data.single.id", False),
-        ("[module.child.nothing]", True),
-        ("module.child.nothing", False),
-        ("[module.child.name]", False),
-        ("[local.nothing]", False),
+        ("locals { a = terraform_data.some[0].id }", True),
+        ("locals { a = terraform_data.some[*].id }", False),
+        ("locals { a = tonumber(terraform_data.single.id) }", False),
+        ("locals { a = upper(module.child.nothing) }", True),
+        ("locals { a = upper(module.child.name) }", False),
+        ("locals { a = upper(local.nothing) }", False),
+        ("locals { a = local.pair[length(terraform_data.single.id)] }", False),
+        ("locals { a = upper(var.label) }", False),
+        ('resource "x" "a" { depends_on = [terraform_data.some[0]] }', False),
+        ('resource "x" "a" { count = 2 }', False),
+        ('resource "x" "a" { count = length(terraform_data.single.id) }', True),
     ],
 )
-def test_inference_with_defaults(value, needs_defaults):
-    assert reads_optional(last_attribute(f"locals {{ a = {value} }}")) is needs_defaults
+def test_inference_with_defaults(block, needs_defaults):
+    attribute = last_attribute(block)
+    violations(attribute, RULES)
+    assert ("by_default" in vars(attribute)) is needs_defaults

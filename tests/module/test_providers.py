@@ -33,6 +33,7 @@ def unknown_attributes(required, argument="", lock=""):
         ("~> 6.0", IN_6),
         (">= 3", IN_6),
         ("< 6.1", IN_6),
+        ("< 99", IN_6),
         ("6.0.0-beta2", IN_6),
         ("~> 5.0", IN_5),
         (">= 4.0.0-rc.1, < 6.0.0", IN_5),

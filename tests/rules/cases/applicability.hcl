@@ -25,6 +25,17 @@ locals { a = try(terraform_data.site[*], []) }
 #> unsafe: Use `values(terraform_data.site)`
 #> unsafe: Use `[for o in terraform_data.site : o]`
 
+locals { a = can(terraform_data.one.input) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
+#> manual: Use `terraform_data.one[0].input`
+#> manual: Use `one(terraform_data.one[*].input)`
+#> manual: Use `terraform_data.one[*].input`
+
+locals { a = try(var.hosts.name, {}) }
+#>               ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name` (the fallback always wins)
+#> manual: Use `var.hosts[*].name`
+#> guess: Use `var.hosts[0].name` (only the first)
+
 ### A reader that can't be checked
 locals { a = jsonencode(terraform_data.site[*]) }
 #>                      ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
@@ -74,6 +85,12 @@ data "other_thing" "all" {}
 locals { a = join(",", data.other_thing.all[0].names) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` is a single data source, so it takes no index
 #> unsafe: Use `data.other_thing.all.names`
+
+locals { a = jsonencode(var.hosts[*].nics.ip) }
+#>                      ^^^^^^^^^^^^^^^^^^^^ error missing-splat: `nics` is a list, so it has no `ip`
+#> manual: Use `var.hosts[*].nics[*].ip`
+#> manual: Use `flatten(var.hosts[*].nics[*].ip)`
+#> guess: Use `var.hosts[*].nics[0].ip` (only the first)
 
 ### Null or nothing for a resource
 resource "aws_instance" "this" {
@@ -185,3 +202,19 @@ output "a" { value = upper(terraform_data.this.input) }
 locals { a = element(upper(terraform_data.three[*].id), 0) }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `[for o in terraform_data.three : upper(o.id)]`
+
+output "a" { value = length(terraform_data.sorted[*]) == 1 }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.sorted)`
+#> unsafe: Use `[for o in terraform_data.sorted : o]`
+
+locals { ids = terraform_data.sorted.id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` uses `for_each`, so it needs a key
+#> unsafe: Use `{ for k, o in terraform_data.sorted : k => o.id }` (keeps the keys)
+resource "terraform_data" "this" { for_each = local.ids }
+
+### In a long list or string, only the item with the fix is checked again
+locals { a = "a ${terraform_data.site.id} ${1} ${2} ${3} ${4} ${5} ${6} ${7} ${8} ${9} ${10}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)

@@ -6,6 +6,12 @@ locals { a = provider::lists::zip([terraform_data.three[*].id]) }
 locals { nested = [terraform_data.three[*].id] }
 output "a" { value = local.nested[0] }
 
+locals { a = setproduct([terraform_data.site[*].id], var.names) }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
 ### After an index, it isn't the splat that's in brackets
 locals { a = [var.hosts.*.nics[0]] }
 #>            ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element

@@ -40,9 +40,16 @@ resource "terraform_data" "this" {
 #> unsafe: Use `host.name`
 }
 
-resource "terraform_data" "this" {
-  for_each = terraform_data.three[*].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
-  input    = each.
-}
+locals { loop = !local.loop }
+resource "terraform_data" "few" { count = local.loop ? 1 : 0 }
+resource "aws_instance" "this" { ami = terraform_data.few.id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `one(terraform_data.few[*].id)`
+#> guess: Use `terraform_data.few[0].id` (only the first)
+
+locals { loop = [local.loop] }
+resource "terraform_data" "few" { for_each = local.loop }
+locals { a = terraform_data.few[0].id }
+
+locals { a = upper(concat()) }
+#>                 ^^^^^^^^ error type-mismatch: `concat` fails for this value

@@ -24,6 +24,16 @@ output "id" { value = [var.b, terraform_data.this[0].id] }
 ### The argument isn't to blame, or the failure isn't certain
 module "child" {
   source = "./child"
+  count  = var.size
+  on     = false
+}
+#- child/main.tf
+variable "on" { default = true }
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
   n      = 0
 }
 #- child/main.tf
@@ -49,6 +59,16 @@ variable "id" {}
 output "id" { value = upper(var.id) }
 #- child/override.tf
 output "id" { value = var.id }
+
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+}
+#- override.tf
+module "child" { id = "a" }
+#- child/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
 
 module "child" {
   source = "./child"

@@ -44,6 +44,15 @@ resource "terraform_data" "this" { for_each = distinct(terraform_data.three[*].i
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
 
+locals {
+  nested = [terraform_data.three[*].id]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `terraform_data.three[*].id` (without the brackets)
+  host   = { nested = local.nested }
+}
+output "a" { value = [var.name, var.name, var.name, local.host.size] }
+#>                                                  ^^^^^^^^^^^^^^^ error unknown-attribute: `local.host` has no `size`
+
 ### Swapped loop variables
 locals { a = [[for name in var.hosts : name.port], [for site, name in var.sites : site.ips]] }
 #>                                                                                ^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
@@ -138,6 +147,10 @@ locals { a = join(",", concat(var.teams[*].users, var.teams[*].users)) }
 
 resource "aws_instance" "this" { ami = reverse(var.teams[*].users) }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+locals { name = var.hosts[*].name }
+resource "aws_instance" "this" { ami = local.name }
+#>                                     ^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
 
 ### A cause is an error if any of its uses always fails
 locals {

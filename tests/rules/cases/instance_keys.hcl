@@ -215,6 +215,8 @@ locals {
 }
 
 ### Only the body of a loop sees its names
+locals { a = [for terraform_data in var.any : terraform_data.three.id] }
+
 resource "aws_instance" "this" {
   dynamic "ebs_block_device" {
     for_each = var.names

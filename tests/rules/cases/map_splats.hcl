@@ -105,3 +105,16 @@ locals {
 
 locals { a = upper(var.sites.ips[*]) }
 #>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+
+### A `dynamic` block takes any collection
+resource "aws_instance" "this" {
+  dynamic "ebs_block_device" {
+    for_each = terraform_data.site[*].id
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+    iterator = disk
+    content { device_name = disk.key }
+  }
+}

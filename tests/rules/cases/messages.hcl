@@ -23,6 +23,9 @@ locals { a = var.zones["0"] }
 #> manual: Use `tolist(var.zones)["0"]`
 #> guess: Use `var.zones` (all elements)
 
+locals { a = "id-${(terraform_data.three[*].id)[5]}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `(terraform_data.three[*].id)` has no `[5]`
+
 ### A value of the wrong type
 locals { a = var.on ? { a = [1] } : { b = { c = 1 } } }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
@@ -121,6 +124,24 @@ locals {
 
 resource "other_thing" "this" {
   logging { enabled = var.hosts[*].name }
+}
+
+resource "other_thing" "this" {
+  name = var.host.nmae
+#>       ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`
+  module { name = "a" }
+}
+
+output "terraform_data" { value = terraform_data.three.id }
+#>                                ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+import {
+  to       = terraform_data.single
+  provider = aws
+  identity = { name = var.name }
 }
 
 ### The type of `each.key`

@@ -41,6 +41,14 @@ locals { a = element(merge(var.host, { up = true }), 0) }
 #> guess: Use `[merge(var.host, { up = true })]` (a list of one)
 #> guess: Use `values(merge(var.host, { up = true }))` (all its attributes)
 
+variable "label" {
+  type    = string
+  default = "null"
+}
+resource "aws_instance" "this" { security_groups = (var.label) }
+#>                                                  ^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#> unsafe: Use `[var.label]`
+
 ### An object where one of its members belongs
 resource "aws_instance" "this" { subnet_id = terraform_data.single }
 #>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
@@ -185,3 +193,12 @@ locals { a = toset(["a"])[0] }
 #> unsafe: Use `one(toset(["a"]))`
 #> manual: Use `tolist(toset(["a"]))[0]`
 #> guess: Use `toset(["a"])` (all elements)
+
+locals {
+  zones = toset(["a"])
+  a     = local.zones[0]
+#>        ^^^^^^^^^^^^^^ error missing-splat: `local.zones` is a set, so it has no `[0]`
+#> unsafe: Use `one(local.zones)`
+#> manual: Use `tolist(local.zones)[0]`
+#> guess: Use `local.zones` (all elements)
+}
