@@ -17,7 +17,7 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
     """Yields the fixes that make one flat list of the items in brackets."""
     items = [context.inside(item) for item in node.items]
     items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
-    if len(items) == 1 and (unbracketed := without_brackets(items[0], current_syntax(items[0]))):
+    if unbracketed := without_brackets(items[0], current_syntax(items[0])):
         yield unbracketed
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.

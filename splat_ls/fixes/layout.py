@@ -38,7 +38,7 @@ def formatted(text: str, margin: str = "") -> str:
             edits.append(TextEdit(Span(line_start, line[0].start), margin + "  " * level))
         for first, second in pairwise(line):
             # Keywords are spaced like other names: `in(a)`, `if[a]`. The only exception is `in [a]`.
-            if first.type == "IDENT" and (first.text, second.text) in (("in", "("), ("if", "("), ("if", "[")):
+            if (first.text, second.text) in (("in", "("), ("if", "("), ("if", "[")):
                 edits.append(TextEdit(Span(first.end, second.start), ""))
     text = apply_edits(text, edits)
     text = _aligned(text, _equals_sign)

@@ -39,8 +39,6 @@ def iterations(context: Context) -> Iterator[Iteration]:
     blocks = repeating_blocks(context.placed)
     for depth in range(len(blocks), 0, -1):
         block = blocks[depth - 1]
-        if depth > 1 and block.type != "dynamic":
-            continue
         name = "each" if depth == 1 else iterator_name(block)
         for start, attribute in block.attributes:
             if attribute.name == "for_each" and attribute.value:

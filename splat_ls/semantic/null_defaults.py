@@ -12,7 +12,6 @@ from splat_ls.semantic.readers import dependents
 from splat_ls.semantic.references import canonical, leading_address, local_expression, resolved_path
 from splat_ls.semantic.type_errors import ErrorSite, failures_at
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, walk
-from splat_ls.value.failure import FailureKind
 from splat_ls.value.value import Nullness, Tristate
 
 
@@ -32,12 +31,8 @@ def may_splat_null(splat: Splat) -> bool:
 
 def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | None:
     """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
-    if site.step or site.failure.kind is not FailureKind.NULL:
-        return None
-    if not (site.failure.actual.origin or "").startswith("var."):
-        return None
     if site.context.value().data is not None:
-        return None  # Only an element is null.
+        return None  # In `join(",", [var.name])`, only an element is null.
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):
             continue
