@@ -80,7 +80,7 @@ def _takes_lists(use: Context) -> bool:
         return True  # `local.nested[0]`
     match use.consumer:
         case Call(name="try"):
-            return False
+            return False  # `try([x[*].id], [])` only passes the value on.
         case Call(name=name, expand=expand):
             is_unknown_function = signature(name) is None
             return name in _TAKES_LISTS_OF_LISTS or expand or is_unknown_function

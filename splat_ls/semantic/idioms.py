@@ -15,12 +15,12 @@ _LIST_FUNCTIONS: Final = frozenset(
 def is_idiom(splat: Splat) -> bool:
     """Returns whether a splat is where a list is wanted: looped over, or an argument of a function that takes lists."""
     if splat.site.rest:
-        return False
+        return False  # `length(x.*[0])` gets no list.
     context = splat.context
     if isinstance(context.consumer, Call):
         return context.consumer.name in _LIST_FUNCTIONS
     if splat.site.each_steps:
-        return False
+        return False  # Only a bare `x[*]` is the idiom in a loop, not `x[*].id`.
     if context.is_for_each:
         return context.placed.blocks[-1].type == "dynamic"
     return context.consuming_loop is not None

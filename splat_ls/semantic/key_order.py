@@ -97,6 +97,7 @@ def key_list(module: Module, block: Declaration) -> KeyList | None:
             keys = KeyList(context.inside(source), loop=loop, switch=switch)
         case _:
             return None
+    # `toset(var.zones)` has no order to keep if `zones` is a set, or may be one.
     kinds = keys.source.value().type.kinds or keys.source.by_default.value().type.kinds
     if kinds and kinds <= ARRAYS:
         return keys
@@ -129,9 +130,9 @@ def shows_order(context: Context) -> bool:
     """Returns whether the order of a list can affect any result, if only that of an output."""
     for use in final_uses(context):
         if isinstance(use.consumer, Call) and use.consumer.name in _UNORDERED:
-            continue
+            continue  # `length(ids)`
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
-            continue
+            continue  # `vpc_security_group_ids = ids`
         return True
     return False
 

@@ -118,6 +118,7 @@ def _number_problem(reference: BlockReference, keys: Sequence[str] | None) -> Ke
     if keys is not None:
         if number is not None:
             return None if str(number) in keys else KeyProblem(text)
+        # `x[count.index]` can match the keys "0" and "1", but not "eu" and "us".
         has_only_words = keys and not any(key.isdecimal() for key in keys)
         return KeyProblem(text) if has_only_words else None
 
@@ -145,7 +146,7 @@ def _may_have_key(reference: BlockReference, key: str) -> bool:
         return key in default_keys
     source = key_source(module, reference.block)
     if source is None:
-        return True
+        return True  # The `for_each` is in JSON, or doesn't parse.
     # The keys of `jsondecode(file("ports.json"))` are fixed, and only we don't know them.
     return not any(isinstance(part.node, Variable) and part.node.name == "var" for part in upstream(source))
 
@@ -157,7 +158,7 @@ def _is_position(reference: BlockReference) -> bool:
     if exact_address(index.node) == "count.index":
         return True
     if key_list(index.module, reference.block) is None:
-        return False
+        return False  # The keys of `for_each = var.sites` come from no list, so they had no positions.
     index = through_locals(index)
     if isinstance(index.node, Number):
         return True  # `x[local.first]`
@@ -179,7 +180,7 @@ def _has_numeric_keys(reference: BlockReference) -> bool:
     """Returns whether the keys of a block may be made of numbers, or are used as numbers."""
     module = reference.context.module
     if any(key.isdecimal() for key in module.by_default.instances(reference.block).names or ()):
-        return True
+        return True  # `default = { 80 = "http" }`
     source = key_source(module, reference.block)
     if source and _builds_numeric_keys(source):
         return True
@@ -188,7 +189,7 @@ def _has_numeric_keys(reference: BlockReference) -> bool:
             match use.consumer:
                 case Call(name="tonumber" | "parseint") | Binary(operator="+" | "-" | "*" | "/" | "%"):
                     if exact_address(node) == "each.key":
-                        return True
+                        return True  # `port = tonumber(each.key)`
     return False
 
 
