@@ -33,8 +33,8 @@ def is_in_pipeline(context: Context, call: Call) -> bool:
     if any(isinstance(node, For) or has_splat(node) for node in walk(call)):
         return True
     match context.consumer:
-        case Traversal(source=source) as traversal:
-            return source is context.outer.node and has_splat(traversal)
+        case Traversal() as traversal:
+            return has_splat(traversal)
         case For(source=source):
             return source is context.outer.node
     return False

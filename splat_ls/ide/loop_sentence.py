@@ -19,7 +19,9 @@ from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Va
 
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
 """A name that's probably a singular noun: `subnet` or `node_pool`, but not `v`, `cfg`, `members` or `enabled`."""
-_NOT_NOUNS: Final = frozenset({"conf", "config", "data", "each", "elem", "index", "info", "item", "that", "value"})
+_NOT_NOUNS: Final = frozenset(
+    {"conf", "config", "data", "each", "elem", "index", "info", "item", "list", "object", "that", "value"}
+)
 _ACRONYMS: Final = frozenset({"arn", "az", "cidr", "id", "ip", "url", "vm", "vpc"})
 _FILTERED: Final = ", unless it's filtered out"
 

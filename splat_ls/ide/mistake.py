@@ -54,7 +54,7 @@ def find_mistake(context: Context) -> Mistake | None:
         if site and is_serious:
             return _from_finding(subject, finding, fails=_makes_fail(site, context))
         if site and finding.code == "unknown-attribute":
-            return Mistake(finding.message)  # A hint: the provider may be newer than its table.
+            return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
         if is_serious and subject.node is context.node and finding.code in _MISREADINGS:
             return _from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
 

@@ -34,16 +34,13 @@ def explain_for_each(for_each: Context) -> Explanation:
         return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
     if keys := instance_keys(for_each):
         return Explanation("The keys of the instances", shape=keys)
-    return Explanation(_how_many("instance", for_each), shape=Shape(type=shape_of(for_each).type))
+    return _explain_repeated("instance", for_each)
 
 
 def explain_dynamic_block(for_each: Context) -> Explanation:
     """Returns what a `dynamic` block is repeated for."""
     name = code_span("".join(for_each.placed.blocks[-1].labels))
-    shape = shape_of(for_each)
-    if for_each.by_default.value().length == 0:
-        shape = Shape(type=shape.type)  # The sentence already says what `[]` would.
-    return Explanation(_how_many(f"{name} block", for_each), shape=shape)
+    return _explain_repeated(f"{name} block", for_each)
 
 
 def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
@@ -75,10 +72,18 @@ def _known_keys(for_each: Context) -> Outline | None:
     return value_outline(tuple_value(map(string_value, keys)))
 
 
-def _how_many(noun: str, for_each: Context) -> str:
-    """Returns a sentence like ``One instance for each host, or none if `var.create` is false. None by default``."""
+def _explain_repeated(noun: str, for_each: Context) -> Explanation:
     if public_length(for_each.value()) == 0:
-        return f"No {noun}s: `for_each` is empty"
+        return Explanation(f"No {noun}s: `for_each` is empty")
+    sentence = _how_many(noun, for_each)
+    shape = shape_of(for_each)
+    if shape.default and for_each.by_default.value().length == 0:
+        return Explanation(f"{sentence}. None by default", shape=Shape(type=shape.type))
+    return Explanation(sentence, shape=shape)
+
+
+def _how_many(noun: str, for_each: Context) -> str:
+    """Returns a sentence like ``One instance for each host, or none if `var.create` is false``."""
     sentence = f"One {noun}"
     collection = nonempty_branch(for_each)
     match collection.node:
@@ -93,8 +98,6 @@ def _how_many(noun: str, for_each: Context) -> str:
             code = quoted_source(for_each.inside(condition).unwrapped) or "the condition"
             truth = "false" if collection.node is unwrap(yes) else "true"
             sentence += f", or none if {code} is {truth}"
-    if public_length(for_each.by_default.value()) == 0 and not is_empty_for_lack_of_input(for_each):
-        sentence += ". None by default"
     return sentence
 
 

@@ -98,6 +98,7 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("([f$0or h in var.list : h.disk][*])[0] == var.any", "((var.list[*].disk)[*])[0] == var.any"),
         ("({ a = [f$0or h in var.list : h.ips] }[*].a)[0][0] == []", "({ a = var.list[*].ips }[*].a)[0][0] == []"),
         ('[f$0or h in var.list : h.name] != "a"', 'var.list[*].name != "a"'),
+        ("upper(one([f$0or h in var.list : h.name]))", "upper(one(var.list[*].name))"),
     ],
 )
 def test_converted(expression: str, expected: str) -> None:
@@ -164,6 +165,17 @@ def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
 def test_readers_of_an_instance(repetition, key):
     block = f'resource "terraform_data" "a" {{\n  {repetition}\n  input = {LOOP}\n}}\n'
     (reason,) = rewrites(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[1]
+    assert "`==`" in reason
+
+
+def test_locals_that_read_each_other():
+    converted, _ = rewrites(LOCAL % f"try({LOOP}, local.y)\n  y = local.x", FILES)
+    assert converted == [LOCAL % "try(var.list[*].tags, local.y)\n  y = local.x"]
+
+
+def test_a_declared_list_may_be_a_tuple_in_an_assertion():
+    run = 'run "a" {\n  assert { condition = var.list[$0*].name == ["a"] }\n}\n'
+    (reason,) = rewrites(run, FILES)[1]
     assert "`==`" in reason
 
 

@@ -119,7 +119,7 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 terraform_data.only[*].id                # A list with the `id` of the only instance
 terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
 aws_instance.web[*].privat_ip            # Fails: the elements have no `privat_ip`. Probably meant:
-aws_instance.web[*].added_next_year      # `added_next_year` isn't among the known attributes
+aws_instance.web[*].added_next_year      # The `added_next_year` of each of the 2 instances
 var.hosts[*].nics.ip                     # Fails: `nics` is a list, so it has no `ip`. Probably meant:
 try(local.holes[*].id, [])               # An element has no `id`
 false ? var.hosts[*].nmae : []           # The elements have no `nmae`

@@ -4,8 +4,7 @@ import pytest
 
 from tests.server.editor import Editor
 
-BLOCKS = """
-resource "terraform_data" "web" { count = 2 }
+HOSTS = """
 variable "hosts" { type = list(object({ name = string, ips = list(string) })) }
 """
 
@@ -15,7 +14,7 @@ def menu(tmp_path):
     """Returns a function that lists the titles at the `$0` in the values of some outputs."""
 
     def titles(*values):
-        text = BLOCKS + "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+        text = HOSTS + "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
         file = Editor(tmp_path).open("main.tf", text.replace("$0", ""))
         return [action["title"] for action in file.actions(text.index("$0"))]
 
@@ -38,3 +37,10 @@ def test_replacing_all_legacy_splats(menu, values, is_offered):
 
 def test_fix_all_is_not_in_the_menu(menu):
     assert menu("var.hosts.*.name", "$01") == []
+
+
+def test_the_ignore_comment_goes_at_the_end_of_the_line(tmp_path):
+    text = HOSTS + "locals { names = var.hosts.*.name }"
+    file = Editor(tmp_path).open("main.tf", text)
+    (action,) = [action for action in file.actions(text.index("*")) if action["title"].startswith("Ignore")]
+    assert file.after(action) == text + " # splat-ls: ignore[legacy-splat]"
