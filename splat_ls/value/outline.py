@@ -112,7 +112,10 @@ def _first_entries(group: Group, width: int) -> str:
         room = width - len(group.around([*texts, entry.label(), "…"]))
         if len(_shortest(entry.content)) > room:
             break
-        texts.append(entry.label() + single_line(entry.content, room))
+        if entry.name:
+            texts.append(entry.label() + _shortest(entry.content))  # That leaves the room to the next names.
+        else:
+            texts.append(single_line(entry.content, room))  # One whole element says more than `{ … }, { … }`.
     return group.around([*texts, "…"])
 
 

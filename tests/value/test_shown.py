@@ -15,6 +15,7 @@ from tests.support.answer import evaluated
         ("[{}, []]", 60, "[{}, []]"),
         ("range(100)", 20, "[0, 1, 2, 3, 4, …]"),
         ('[{ a = "first", b = 2 }]', 20, '[{ a = "first", … }]'),
+        ('{ a = [1, 2, 3, 4], b = 5, c = "a-long-name" }', 24, "{ a = […], b = 5, … }"),
         ('["a-long-name", "b"]', 12, "[…]"),
         (r'"a\n\"$${b}"', 60, r'"a\n\"$${b}"'),
         ('"abcdefghij"', 8, '"abcde…"'),
