@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.ide.wording import each_element_of, elements, quoted_source, value_noun
+from splat_ls.ide.wording import each_element_of, elements, quoted_code, value_noun
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, Variable, unwrap
 
@@ -15,11 +15,11 @@ def element_origin(collection: Context) -> str | None:
             owner = _an_element_of(_origin(origin.inside(source).unwrapped))
             return f"the {value_noun(origin.inside(body))} built for {owner}" if owner else None
     if element := only_element(origin):
-        code = quoted_source(element)
+        code = quoted_code(element)
         return f"the only element, {code}" if code else None
     if origin is not collection:
         return _an_element_of(origin)  # Not "each": some may be left out.
-    return each_element_of(origin) if quoted_source(origin) else None
+    return each_element_of(origin) if quoted_code(origin) else None
 
 
 def nonempty_branch(context: Context) -> Context:
@@ -45,7 +45,7 @@ def only_element(collection: Context) -> Context | None:
 
 
 def _an_element_of(collection: Context) -> str | None:
-    code = quoted_source(collection)
+    code = quoted_code(collection)
     return f"an {elements(collection, collection.expression).name} of {code}" if code else None
 
 

@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import Final
 
 from splat_ls.ide.element_origin import nonempty_branch
-from splat_ls.ide.wording import each_element_of, elements, key_noun, of_path, path_code, quoted_source, value_noun
+from splat_ls.ide.wording import each_element_of, elements, key_noun, of_path, path_code, quoted_code, value_noun
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.messages import short_code
 from splat_ls.splat.from_for import mentions, steps_from
@@ -198,13 +198,13 @@ def _keyed_by(loop: _Loop) -> str:
         return ", under the same key"
     if part:
         return f", keyed by its {part}"
-    code = loop.code(key)
+    code = quoted_code(loop.context.inside(key).unwrapped)
     return f", keyed by {code}" if code else ""
 
 
 def _subset(loop: _Loop, condition: Expression, noun: str) -> str:
     """Describes a loop that only filters: `[for o in x : o if …]` or `{ for k, v in x : k => v if … }`."""
-    source = quoted_source(loop.source)
+    source = quoted_code(loop.source)
     members = f"{noun} of {source}" if source else noun
     if not loop.is_used_in(condition):
         return f"all {members}{_filter([loop])}"
@@ -296,7 +296,11 @@ def _nested_loops(context: Context, through: str | None = None) -> list[_Loop]:
 
 def _body_code(loop: _Loop) -> str | None:
     """Returns a body that's short enough to quote. An object isn't quoted, since the type lists its attributes."""
-    return None if isinstance(loop.body.node, Object) else loop.code(loop.node.body)
+    if isinstance(loop.body.node, Object):
+        return None
+    if value_noun(loop.body) == "value":
+        return quoted_code(loop.body)  # Without a type, even a longer `lookup(o, "size", var.defaults.size)` helps.
+    return loop.code(loop.node.body)
 
 
 def _is_noun(name: str) -> bool:

@@ -6,7 +6,7 @@ from splat_ls.ide.element_origin import element_origin, nonempty_branch
 from splat_ls.ide.explanation import Explanation, explain
 from splat_ls.ide.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.shape import shape_of
-from splat_ls.ide.wording import capitalized, each_element_of, key_noun, of_path, quoted_source
+from splat_ls.ide.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
@@ -78,9 +78,9 @@ def _explain_key(context: Context, collection: Context, noun: str) -> Explanatio
     shape = shape_of(context)
     collection = nonempty_branch(collection)
     match collection.node:
-        case For(source=source, key=key) if key and (code := quoted_source(collection.inside(key))):
+        case For(source=source, key=key) if key and (code := quoted_code(collection.inside(key))):
             return Explanation(f"The key: {code}, for {each_element_of(collection.inside(source))}", shape=shape)
-    if quoted_source(collection) is None:
+    if quoted_code(collection) is None:
         return Explanation(shape=shape)
     return Explanation(f"The {noun} of {each_element_of(collection)}", shape=shape)
 

@@ -7,11 +7,11 @@ from splat_ls.ide.explanation import Explanation
 from splat_ls.ide.loop_sentence import entries_phrase
 from splat_ls.ide.mistake import find_for_each_mistake, find_mistake
 from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, shape_of
-from splat_ls.ide.wording import each_element_of, public_length, quoted_source
+from splat_ls.ide.wording import each_element_of, public_length, quoted_code
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
 from splat_ls.semantic.context import Context
-from splat_ls.syntax.nodes import Conditional, For, TemplateFor, unwrap
+from splat_ls.syntax.nodes import Binary, Conditional, For, Keyword, TemplateFor, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import Detail, may_show, value_outline
@@ -95,10 +95,19 @@ def _how_many(noun: str, for_each: Context) -> str:
             sentence += f" for {each_element_of(collection)}"
     match for_each.node:
         case Conditional(condition=condition, yes=yes) if collection is not for_each:
-            code = quoted_source(for_each.inside(condition).unwrapped) or "the condition"
-            truth = "false" if collection.node is unwrap(yes) else "true"
-            sentence += f", or none if {code} is {truth}"
+            clause = _clause(for_each.inside(condition).unwrapped, holds=collection.node is not unwrap(yes))
+            sentence += f", or none if {clause}"
     return sentence
+
+
+def _clause(condition: Context, *, holds: bool) -> str:
+    """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
+    match condition.node:
+        case Binary(operator="!=", left=left, right=Keyword(name="null")) if not holds:
+            if subject := quoted_code(condition.inside(left)):
+                return f"{subject} is null"
+    code = quoted_code(condition) or "the condition"
+    return f"{code} is true" if holds else f"{code} is false"
 
 
 def _number_of_instances(count: Context) -> str | None:

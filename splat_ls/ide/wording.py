@@ -19,7 +19,7 @@ from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
 
 _ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
-_MAX_SOURCE: Final = 72
+_MAX_QUOTED: Final = 72
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
 
 
@@ -60,17 +60,17 @@ def public_length(value: Value) -> int | None:
 def each_element_of(source: Context) -> str:
     """Returns ``each element of `var.zones` ``, or just `each element` if the source can't be quoted."""
     each = f"each {elements(source, source.expression).name}"
-    code = quoted_source(source)
+    code = quoted_code(source)
     return f"{each} of {code}" if code else each
 
 
-def quoted_source(source: Context) -> str | None:
+def quoted_code(context: Context) -> str | None:
     """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
-    code = source.one_line_of()
-    match source.node:
+    code = context.one_line_of()
+    match context.node:
         case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
             return code_span(code)  # `var.cluster.pools` is only a name.
-    if len(code) > _MAX_SOURCE or not may_show(source.value(), Detail.TYPE):
+    if len(code) > _MAX_QUOTED or not may_show(context.value(), Detail.TYPE):
         return None  # `[sensitive("…")]`
     return code_span(code)
 

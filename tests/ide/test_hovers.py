@@ -154,7 +154,7 @@ A list with the `id` of each public IP
 [for zone in var.zones : zone if zone != "a"]
 A list with only the elements of `var.zones` where `zone != "a"`
 
-{ for host in var.any : host["name"] => lookup(host, "a key that is too long to quote", null) }
+{ for host in var.any : host["name"] => lookup(host, "a key that is so long that no sentence has the room to quote it", null) }
 A map with an entry for each host, keyed by its `name`
 
 [for o in terraform_data.web : o.id]
@@ -306,7 +306,12 @@ def test_loop_sentences_start_with_the_result(example):
 
 
 def test_no_sentence_is_better_than_an_empty_one():
-    assert said('[for o in var.any : lookup(o, "a key that is too long to quote", null)]', 1) == ""
+    assert (
+        said(
+            '[for o in var.any : lookup(o, "a key that is so long that no sentence has the room to quote it", null)]', 1
+        )
+        == ""
+    )
 
 
 def test_probably_meant_keeps_the_order_like_the_fix():
