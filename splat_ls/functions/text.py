@@ -49,7 +49,7 @@ def _substr(text: str, start: Number, length: Number) -> str | None:
 
 
 def _join(separator: str, *lists: list[str | None]) -> str | None:
-    texts = [text for each in lists for text in each if text is not None]
+    texts = [text for list_ in lists for text in list_ if text is not None]
     if len(separator) * len(texts) > _MAX_TEXT:
         return None
     if not lists or len(texts) < sum(map(len, lists)):
@@ -105,15 +105,18 @@ def _formatted(verb: str, value: Any) -> str | None:
 def _sum(numbers: list[Number]) -> Number | None:
     if not numbers:
         raise ValueError
-    return sum(numbers) if all(type(each) is int for each in numbers) else None
+    return sum(numbers) if all(type(number) is int for number in numbers) else None
 
 
 def _range(*numbers: Number) -> list[Number] | None:
     """Returns the numbers from a start up or down to an end."""
-    if not 1 <= len(numbers) <= 3 or not all(isinstance(each, int) for each in numbers):
+    if not 1 <= len(numbers) <= 3 or not all(isinstance(number, int) for number in numbers):
         return None
-    start, end, *steps = [int(each) for each in ([0, *numbers] if len(numbers) == 1 else numbers)]
-    step = steps[0] if steps else 1 if start <= end else -1
+    if len(numbers) == 1:
+        numbers = (0, *numbers)
+    start, end, *steps = map(int, numbers)
+    direction = 1 if start <= end else -1
+    step = steps[0] if steps else direction
     if start == end:
         return []
     if step == 0 or (start < end) is not (step > 0) or len(range(start, end, step)) > _MAX_RANGE:

@@ -51,12 +51,12 @@ class Guard:
 
     @property
     def is_caught(self) -> bool:
-        return any(each.kind is GuardKind.CATCH for each in self)
+        return any(guard.kind is GuardKind.CATCH for guard in self)
 
     @property
     def undecided(self) -> set[GuardKind]:
         """The kinds of the guards that may or may not hold."""
-        return {each.kind for each in self if each.holds is Tristate.UNKNOWN}
+        return {guard.kind for guard in self if guard.holds is Tristate.UNKNOWN}
 
 
 UNGUARDED: Final = Guard(GuardKind.BLOCK, Tristate.YES)

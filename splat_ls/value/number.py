@@ -53,7 +53,8 @@ def calculate(operator: str, left: Number, right: Number) -> Value | None:
         return None if operator == "/" and left == 0 else UNKNOWN_NUMBER
     if not (_is_binary(left) and _is_binary(right)):
         return UNKNOWN_NUMBER
-    a, b = Decimal(left), Decimal(right)
+    a = Decimal(left)
+    b = Decimal(right)
     try:
         match operator:
             case "+":
