@@ -130,7 +130,7 @@ def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # Only the elements can differ. Scalars don't, but `flatten` keeps a null list as an element.
+        # Only the elements can differ. Scalars don't, but `flatten([on ? x[*].id : null])` keeps the null list.
         has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
         if change.depth > 0 and not has_only_scalars:
             yield result, change

@@ -99,6 +99,10 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("({ a = [f$0or h in var.list : h.ips] }[*].a)[0][0] == []", "({ a = var.list[*].ips }[*].a)[0][0] == []"),
         ('[f$0or h in var.list : h.name] != "a"', 'var.list[*].name != "a"'),
         ("upper(one([f$0or h in var.list : h.name]))", "upper(one(var.list[*].name))"),
+        (
+            "flatten([var.on ? [f$0or h in var.list : h.name] : null]) == var.any",
+            "flatten([var.on ? flatten(var.list[*].name) : null]) == var.any",
+        ),
     ],
 )
 def test_converted(expression: str, expected: str) -> None:

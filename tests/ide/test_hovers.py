@@ -154,7 +154,7 @@ A list with the `id` of each public IP
 [for zone in var.zones : zone if zone != "a"]
 A list with only the elements of `var.zones` where `zone != "a"`
 
-{ for host in var.any : host["name"] => lookup(host, "a key that is so long that no sentence has the room to quote it", null) }
+{ for host in var.any : host["name"] => lookup(host, "a key that is so long that no sentence has room for it", null) }
 A map with an entry for each host, keyed by its `name`
 
 [for o in terraform_data.web : o.id]
