@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import takewhile
 from typing import Final
 
-from splat_ls.evaluate.conditional import INCONSISTENT
 from splat_ls.functions.signatures import signature
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.map_keys import skipped_key
@@ -28,7 +28,7 @@ from splat_ls.syntax.nodes import (
 )
 from splat_ls.text.markup import code_span
 from splat_ls.value.convert import Fit, fit, missing_attribute
-from splat_ls.value.failure import FailureKind
+from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
@@ -173,8 +173,13 @@ def _describe_mismatch(site: ErrorSite) -> str:
         return f"The arguments of `{function}` have different types"
 
     may_have_tfvars = context.module.by_default is context.module
-    expected, actual = _contrast(failure.expected, failure.actual, from_tfvars=may_have_tfvars)
-    if failure.summary == INCONSISTENT:
+
+    def may_name_keys(value: Value) -> bool:
+        is_declared = failure.demand is Demand.ATTRIBUTE  # Then the name comes from the expected type.
+        return is_declared or may_show(value, Detail.KEYS, from_tfvars=may_have_tfvars)
+
+    expected, actual = _contrast(failure.expected, failure.actual, may_name_keys)
+    if failure.demand is Demand.OTHER_RESULT:
         if actual == expected:
             return "The results have different types"
         return f"One result is {actual}, the other {expected}"
@@ -223,7 +228,7 @@ def _requirement(context: Context) -> str:
     return "A condition must be"
 
 
-def _contrast(expected: Type, actual: Value, *, from_tfvars: bool) -> tuple[str, str]:
+def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bool]) -> tuple[str, str]:
     """Returns the expected and the actual type, just deep enough to show the difference."""
     wanted = a_kind(expected)
     given = a_kind(actual.type)
@@ -238,8 +243,8 @@ def _contrast(expected: Type, actual: Value, *, from_tfvars: bool) -> tuple[str,
     for key, member in zip(keys, members, strict=True):
         if fit(member, expected.member(key)) is Fit.POSSIBLE:
             continue
-        inner_wanted, inner_given = _contrast(expected.member(key), actual.inherited(member), from_tfvars=from_tfvars)
-        if expected.attributes and may_show(actual, Detail.KEYS, from_tfvars=from_tfvars):
+        inner_wanted, inner_given = _contrast(expected.member(key), actual.inherited(member), may_name_keys)
+        if expected.attributes and may_name_keys(actual):
             return f"{wanted} with {inner_wanted} as {as_code(str(key))}", f"{given} with {inner_given}"
         if actual.is_map:
             given = wanted  # An object converts to a map, so that isn't the difference.

@@ -7,6 +7,7 @@ import pytest
 from splat_ls.lint.calls import mismatch_in_call
 from splat_ls.semantic.context import AttributeContext
 from tests.module.support import module_of
+from tests.rules.support import findings_of
 from tests.support.terraform import failing_plans, write
 
 CALLER = """\
@@ -83,3 +84,10 @@ def test_exactly_the_reported_calls_fail(tmp_path):
     for name, child in children.items():
         write(tmp_path / name, files_with(child))
     assert failing_plans(tmp_path, list(children)).keys() == {name for name in children if CHILDREN[children[name]]}
+
+
+def test_the_declared_attribute_of_a_secret_is_named():
+    files = files_with("", "sensitive({ port = 1 })")
+    files["m/main.tf"] = 'variable "subnet" { type = object({ port = list(number) }) }\n'
+    ((_, finding),) = findings_of(files)
+    assert finding.message == "`subnet` takes an object with a list as `port`, not an object with a number"
