@@ -223,3 +223,15 @@ def test_own_key_of_a_similar_block(theirs, ours, is_advised):
 )
 def test_object_for_a_list(argument, message):
     assert only_finding(instance(f"{argument} = {{ iops = var.any }}")).message == f"`{argument}` {message}"
+
+
+@pytest.mark.parametrize(
+    ("value", "advice"),
+    [
+        ("upper(aws_instance.web.root_block_device.volume_id)", "aws_instance.web.root_block_device[0].volume_id"),
+        ("upper(aws_instance.web.ebs_block_device.volume_id)", "one(aws_instance.web.ebs_block_device[*].volume_id)"),
+        ("[aws_instance.web][*].ebs_block_device.iops", "[aws_instance.web][*].ebs_block_device[*].iops"),
+    ],
+)
+def test_a_set_gets_no_index_with_an_older_provider(value, advice):
+    assert only_finding('provider "aws" { version = "~> 5.0" }\n' + instance() + local(value)).replacement == advice
