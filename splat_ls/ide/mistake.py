@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from splat_ls.evaluate.inference import UNEXPECTED_TYPE, Expectation, infer
+from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.splat_sentence import WHOLE_MAP, source_phrase
 from splat_ls.lint.checker import check_attribute
@@ -22,6 +22,7 @@ from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Node, Traversal
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.failure import Demand
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
@@ -89,7 +90,7 @@ def failures_in(context: Context) -> list[ErrorSite]:
         # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
         failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
     inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
-    return [ErrorSite(context.attribute, failure) for failure in inner if failure.summary != UNEXPECTED_TYPE]
+    return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
 
 
 def _findings(context: Context) -> Sequence[Finding]:

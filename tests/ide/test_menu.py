@@ -44,3 +44,16 @@ def test_the_ignore_comment_goes_at_the_end_of_the_line(tmp_path):
     file = Editor(tmp_path).open("main.tf", text)
     (action,) = [action for action in file.actions(text.index("*")) if action["title"].startswith("Ignore")]
     assert file.after(action) == text + " # splat-ls: ignore[legacy-splat]"
+
+
+def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):
+    editor = Editor(tmp_path)
+    rows = "[for host in var.hosts : [for ip in host.ips : { ip = ip }]]"
+    cause = editor.open("locals.tf", f"{HOSTS}locals {{\n  other = 1\n  rows = {rows}\n}}\n")
+    use = editor.open("main.tf", 'output "ips" { value = [for row in local.rows : row.ip] }\n')
+    cause.replace("other = 1", "other = 1000")
+
+    at_cause, at_use, *_ = use.actions(use.text.index(".ip"))
+    assert at_cause["title"] == f"Use `flatten({rows})` (in `local.rows`)"
+    assert cause.after(at_cause) == cause.text.replace(rows, f"flatten({rows})")
+    assert at_use["title"] == "Use `flatten(local.rows)`"

@@ -177,3 +177,10 @@ def test_the_finding_is_as_severe_as_the_worst_use(later_use, severity):
     uses = f"locals {{ a = [for pair in local.pairs : pair.team] }}\nlocals {{ b = {later_use} }}\n"
     ((_, finding),) = findings_of({"main.tf": MODULE + PAIRS + uses})
     assert finding.severity.value == severity
+
+
+def test_a_use_with_an_ignore_comment_is_not_fixed_unseen():
+    uses = "locals { a = length(var.nics) }\nlocals { b = length(var.nics) } # splat-ls: ignore\n"
+    ((_, finding),) = findings_of({"main.tf": MODULE + uses})
+    assert finding.replacement == "coalesce(var.nics, [])"
+    assert finding.best_fix is None
