@@ -28,6 +28,8 @@ SWITCHED = 'count = var.on ? 1 : 0\n  input = "a"'
 ENABLED = 'input = "a"\n  lifecycle { enabled = var.on }'
 FILTERED = "for_each = { for i, zone in var.zones : zone => i if zone != null }\n  input = each.key"
 HALF_KEYED = "for_each = { for i, zone in var.zones : zone => i if true }\n  input = var.zones[count.index]"
+SORTED = 'for_each = toset(["a", "b"])'
+UNORDERED = "for_each = zipmap(var.zones, var.zones)"
 BEFORE = {KEYED: COUNTED, HALF_KEYED: COUNTED, ENABLED: SWITCHED}
 
 # `X` stands for the block. Every module has these readers, and an output with one of the values below.
@@ -114,9 +116,65 @@ def test_a_filter_is_kept():
 
 @pytest.mark.parametrize("value", ["element(X[*].input, 0)", "zipmap(var.zones, X[*].input)", "[for i, o in X : i]"])
 def test_positions_are_left_to_the_author_if_the_order_is_unknown(value):
-    title, files = update(files_with("for_each = zipmap(var.zones, var.zones)", value))
+    title, files = update(files_with(UNORDERED, value))
     assert title == "Update 1 of 3 references to `terraform_data.x`"
     assert value.replace("X", "terraform_data.x") in files["readers.tf"]
+
+
+def updated_value(block, value):
+    """Returns how many references the title counts, and the output's new value. Two of them are in `READERS`."""
+    title, files = update(files_with(block, value))
+    new = files["readers.tf"].rpartition("{ value = ")[2].removesuffix(" }\n")
+    return title.removeprefix("Update ").partition(" references")[0], new.replace("terraform_data.x", "X")
+
+
+@pytest.mark.parametrize(
+    ("block", "value", "new"),
+    [
+        (KEYED, "X", "[for k in var.zones : X[k]]"),
+        (KEYED, "X[*].input", "[for k in var.zones : X[k].input]"),
+        (KEYED, "[for n, o in X : n == 0]", "[for n, o in [for k in var.zones : X[k]] : n == 0]"),
+        (KEYED, "[for n, o in X : 0 == n]", "[for n, o in [for k in var.zones : X[k]] : 0 == n]"),
+        (KEYED, "[for _, o in X : o.id]", "[for _, o in [for k in var.zones : X[k]] : o.id]"),
+        (SORTED, "[for i, o in X : i]", "[for i, o in values(X) : i]"),
+    ],
+)
+def test_list_is_restored(block, value, new):
+    assert updated_value(block, value) == ("all 3", new)
+
+
+@pytest.mark.parametrize(
+    ("block", "value", "counted"),
+    [
+        (KEYED, "keys(X)", "all 2"),
+        (KEYED, "{ for _, o in X : o.input => o.id }", "all 2"),
+        (KEYED, "[[for n, o in X : n], [for n in [1] : n + 1]]", "all 2"),
+        (KEYED, "[length(X), terraform_data.twin.id]", "all 2"),
+        (KEYED, 'X["a"].inptu', "all 2"),
+        (KEYED, "one(X[*])", "all 2"),
+        (KEYED, 'join("", X[*].input)', "2 of 3"),
+        (SORTED, "[for _, o in X : o.id]", "all 2"),
+        (UNORDERED, "[for o in X : o.id]", "1 of 2"),
+        (UNORDERED, "jsonencode(X)", "1 of 2"),
+        (UNORDERED, "[for o in X : o.id][0]", "1 of 3"),
+    ],
+)
+def test_value_is_left_alone(block, value, counted):
+    assert updated_value(block, value) == (counted, value)
+
+
+def test_other_blocks_are_left_alone():
+    files = files_with(KEYED, "[length(X), terraform_data.copy]")
+    files["copy.tf"] = 'resource "terraform_data" "copy" { for_each = terraform_data.x }\n'
+    title, new = update(files)
+    assert title == "Update all 2 references to `terraform_data.x`"
+    assert new["copy.tf"] == files["copy.tf"]
+
+
+@pytest.mark.parametrize("text", ["", "# No block\n", "locals {}\n"])
+def test_not_offered_outside_a_resource(text):
+    module = module_of(text)
+    assert not list(actions("main.tf", module.files["main.tf"], module, [], Span(0, 0)))
 
 
 def test_own_count_index():

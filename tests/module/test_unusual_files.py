@@ -18,6 +18,11 @@ def test_strings_in_json_have_no_escapes_of_their_own(written, value):
     assert module.value("local.a").data == value
 
 
+def test_unfinished_template_in_json():
+    module = module_of({"main.tf.json": '{ "locals": { "a": ["${", 1] } }'})
+    assert module.value("local.a").length == 2
+
+
 @pytest.mark.parametrize(
     "files",
     [
