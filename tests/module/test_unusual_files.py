@@ -83,3 +83,12 @@ def test_run_with_the_name_of_a_variable():
         "a.tftest.hcl": 'run "host" {\nassert { condition = var.host.nmae == "a" }\n}\n',
     }
     assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == ["unknown-attribute"]
+
+
+def test_null_in_a_test_file_has_a_finding_of_its_own():
+    variable = 'variable "pool" { type = object({ ids = optional(list(string)) }) }\n'
+    files = {
+        "main.tf": variable + "locals { ids = var.pool.ids[*] }\n",
+        "a.tftest.hcl": 'run "a" {\nassert { condition = length(var.pool.ids[*]) > 0 }\n}\n',
+    }
+    assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == ["nullable-list-splat"]

@@ -218,3 +218,12 @@ locals { a = "a ${terraform_data.site.id} ${1} ${2} ${3} ${4} ${5} ${6} ${7} ${8
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+
+### In code that's never evaluated, no failure rules out a candidate
+resource "terraform_data" "this" {
+  count = 0
+  input = "ids: ${terraform_data.site.id}"
+#>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+}

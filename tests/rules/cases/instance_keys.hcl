@@ -124,6 +124,14 @@ resource "aws_instance" "this" {
   security_groups = [for name in var.names : terraform_data.site[name].id]
 }
 
+resource "aws_instance" "this" {
+  ami     = var.hosts["name"]
+#>          ^^^^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> manual: Use `var.hosts[var.size]["name"]`
+#> guess: Use `var.hosts[0]["name"]` (only the first)
+  host_id = var.hosts[var.size].name
+}
+
 ### Whether a block has at most one instance
 resource "terraform_data" "few" { count = var.on ? 1 : 2 }
 resource "aws_instance" "this" { ami = terraform_data.few.id }

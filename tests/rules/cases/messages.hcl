@@ -70,6 +70,14 @@ resource "aws_instance" "this" { ami = { a = var.name } }
 resource "aws_instance" "this" { security_groups = { for host in var.hosts : host.name => host } }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a map
 
+module "child" {
+  source = "./child"
+  host   = sensitive(var.host)
+#>         ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `host` takes an object with a list as `port`, not an object with a number
+}
+#- child/main.tf
+variable "host" { type = object({ name = string, port = list(number) })  }
+
 ### The part of a value that doesn't fit
 module "child" {
   source = "./child"
@@ -113,6 +121,14 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" { count = "many" }
 #>                                         ^^^^^^ error type-mismatch: `count` takes a number, not a string
 locals { a = terraform_data.this[*].id }
+
+import {
+  for_each = var.tags
+  to       = terraform_data.site[each.key]
+  id       = var.hosts[*].name
+#>           ^^^^^^^^^^^^^^^^^ error type-mismatch: `id` takes a string, not a list
+#> guess: Use `var.hosts[0].name` (only the first)
+}
 
 ### These names are only special in some blocks
 locals {
