@@ -49,3 +49,10 @@ resource "terraform_data" "machine" {
 output "disks" {
   value = { for d in flatten(terraform_data.machine[*].input) : d.label => d.uuid } # reported
 }
+
+### The block reads keys that are only known after apply, and positions would take their place
+resource "terraform_data" "web" { count = 2 }
+resource "terraform_data" "alarm" {
+  for_each = { for web in terraform_data.web : web.id => web } # reported
+  input    = each.key
+}
