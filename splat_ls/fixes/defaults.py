@@ -12,7 +12,7 @@ from splat_ls.semantic.instance_keys import has_at_most_one, is_switch
 from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
 from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import BlockReference, canonical, prefix
-from splat_ls.syntax.nodes import Binary, Call, ObjectItem, Template, Traversal, Tuple, Unary, walk
+from splat_ls.syntax.nodes import Binary, Call, IndexStep, ObjectItem, Template, Traversal, Tuple, Unary, walk
 from splat_ls.text.span import Span
 
 
@@ -100,10 +100,13 @@ def _with_coalesce(use: NullUse) -> Fix | None:
         return replace_node(context, f"coalesce({context.text}, {empty})")
 
     splat = next(splat for splat in splats(context) if splat.site.source.end == use.collection.end)
+    match splat.site.rest:
+        case (IndexStep(), *_):
+            return None  # `var.disks.*.size[0]` fails for an empty list, too.
     outer = splat.site.outer
     rest = splat.steps_code(splat.site.marker + 1)
     if outer is None and splat.site.rest:
-        return replace_node(context, f"coalesce({splat.source_code}, [])", use.collection)  # `.*.size[0]` has to stay.
+        return replace_node(context, f"coalesce({splat.source_code}, [])", use.collection)  # `.*.size[*]` has to stay.
     if outer is None:
         return replace_node(context, f"coalesce({splat.source_code}, [])[*]{rest}")
     if outer.outer is not None:

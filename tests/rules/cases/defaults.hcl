@@ -248,3 +248,17 @@ n = 1
 variable "pools" { default = [{ size = 1 }] }
 resource "terraform_data" "this" { count = var.pools.size }
 #>                                         ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }]`: `var.pools` is a list, so it has no `size`
+
+### An empty list doesn't help if an index follows
+variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
+locals { a = var.pool.nodes.*.id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `var.pool.nodes[0].id`
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
+
+variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
+locals { a = var.pool.nodes.*.id[*] }
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> safe: Use `(var.pool.nodes[*].id)[*]`
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
+#> unsafe: Use `coalesce(var.pool.nodes, [])`
