@@ -58,6 +58,13 @@ git("checkout", "HEAD~")
 passes("after git checkout", function() return not has("map-splat") end)
 
 if #vim.api.nvim_get_runtime_file("lua/splat_ls/health.lua", false) > 0 then
+  vim.cmd.edit(folder .. "/variables.tf")
+  passes("a second buffer", function() return #vim.lsp.get_clients({ bufnr = 0 }) > 0 end)
+  vim.cmd.edit(folder .. "/main.tf")
+  git("checkout", "-")
+  vim.api.nvim_exec_autocmds("FocusGained", {})
+  passes("git checkout of a hidden buffer", function() return has("map-splat") end)
+
   vim.cmd.checkhealth("splat_ls")
   passes("health", function() return shows("OK .*splat-ls \\d") and shows("OK Running") and not shows("WARNING\\|ERROR") end)
 end

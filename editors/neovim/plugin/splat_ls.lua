@@ -5,3 +5,18 @@ vim.filetype.add({ extension = { tf = "terraform", tofu = "opentofu" } })
 if vim.lsp.enable and vim.g.splat_ls_enable ~= false then
   vim.lsp.enable("splat_ls")
 end
+
+-- After `git checkout`, Neovim only reloads the buffers in windows. The server would keep the old text of the others.
+vim.api.nvim_create_autocmd({ "FocusGained", "ShellCmdPost", "TermLeave" }, {
+  group = vim.api.nvim_create_augroup("splat_ls", {}),
+  callback = vim.schedule_wrap(function()
+    for _, client in ipairs(vim.lsp.get_clients({ name = "splat_ls" })) do
+      for _, buffer in ipairs(vim.tbl_keys(client.attached_buffers)) do
+        local exists = vim.fn.filereadable(vim.api.nvim_buf_get_name(buffer)) == 1
+        if vim.o.autoread and exists and not vim.bo[buffer].modified then
+          vim.cmd("checktime " .. buffer)
+        end
+      end
+    end
+  end),
+})
