@@ -45,6 +45,7 @@ class CodeActions:
         # Finding links means listing the repository. That's too slow for the request that follows each cursor move.
         if context.only or context.trigger_kind is not types.CodeActionTriggerKind.Automatic:
             self.invalidate()
+            self._workspace.all_settings.clear()  # The editor may not have reported a change of the settings.
         for range_ in (params.range, *(diagnostic.range for diagnostic in context.diagnostics)):
             found = self._actions(file, file.mapper.span(range_), context.only or ())
             if offered := [self._convert(action, file) for action in found if self._can_offer(action)]:

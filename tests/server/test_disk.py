@@ -84,3 +84,11 @@ def test_the_setting_var_files_applies_at_once_and_to_unsaved_text(tmp_path):
     assert file.codes == ["fails-by-default"]
     editor.open("env/prod.tfvars", "on = false\n", "terraform-vars").replace("false", "true")
     assert file.codes == []
+
+
+def test_a_var_file_that_does_not_parse_gets_one_warning(tmp_path):
+    write(tmp_path, {"prod.tfvars": "on = ["})
+    editor = Editor(tmp_path, settings={"var-files": ["prod.tfvars"]})
+    editor.open("main.tf", SWITCH).save()
+    (message,) = editor.messages
+    assert "prod.tfvars:1: Can't parse this value" in message
