@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.lint.rule import Violation
-from splat_ls.semantic.context import Splat
+from splat_ls.semantic.context import Context, Splat
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.type_errors import ErrorSite
@@ -26,12 +26,10 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
     match subject:
         case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
             # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
-            if context.is_in_string:
-                yield "splat-in-string"
-            if context.is_alone_in_brackets:
-                yield "bracketed-splat"
-            if context.is_for_each:
-                yield "for-each-list"
+            yield from _codes_of_use(context)
+        case Splat() if code == "map-splat" and (subject.source_value.origin or "").startswith("module."):
+            # So does the splat of a remote module's output, until `init` shows that it's a map.
+            yield from _codes_of_use(context)
         case ErrorSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
             yield "type-mismatch"  # `"ids: ${sort(x[*].id)}"`
         case Splat() if code == "invalid-splat" and subject.site.is_legacy:
@@ -55,3 +53,13 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
             yield "fails-by-default"
         if (reference := block_reference(site.context)) and reference.key is site.step:
             yield "wrong-instance-key"
+
+
+def _codes_of_use(context: Context) -> Iterator[str]:
+    """Yields the rule that reports any list in a node's place."""
+    if context.is_in_string:
+        yield "splat-in-string"
+    if context.is_alone_in_brackets:
+        yield "bracketed-splat"
+    if context.is_for_each:
+        yield "for-each-list"

@@ -6,6 +6,7 @@ import pytest
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
+from tests.support.terraform import write
 
 HOSTS = 'variable "hosts" { type = list(object({ name = string })) }\n'
 LINE = 'output "o" { value = "id-${var.hosts[*].name[0]}" }'
@@ -45,6 +46,7 @@ def test_an_entry_goes_to_the_finding_that_still_has_its_code(splat_ls):
 MODULE = """
 variable "hosts" { type = list(object({ name = string })) }
 resource "terraform_data" "m" { for_each = toset(["a"]) }
+module "net" { source = "./net" }
 """
 
 
@@ -55,11 +57,14 @@ resource "terraform_data" "m" { for_each = toset(["a"]) }
         ("input = [var.hosts[*].nmae]", "bracketed-splat", "unknown-attribute"),
         ("for_each = var.hosts[*].nmae", "for-each-list", "unknown-attribute"),
         ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),
+        ('input = "id-${module.net.subnets[*].id}"', "splat-in-string", "map-splat"),
         ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
         ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
     ],
 )
 def test_hidden_stays_hidden(tmp_path, line, former, current):
+    write(tmp_path, {"net/main.tf": 'output "subnets" { value = { a = { id = 1 } } }'})
+
     def codes(*options, comment=""):
         (tmp_path / "main.tf").write_text(f'{MODULE}resource "terraform_data" "a" {{\n{line}{comment}\n}}\n')
         result = CliRunner().invoke(cli, ["check", "--format=json", *options, str(tmp_path)], catch_exceptions=False)
