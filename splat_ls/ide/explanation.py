@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from splat_ls.ide.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.loop_sentence import loop_sentence
 from splat_ls.ide.mistake import find_caveat, find_mistake
-from splat_ls.ide.shape import Shape, shape_of
+from splat_ls.ide.shape import Shape, is_untyped, shape_of
 from splat_ls.ide.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
 from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.splat.from_for import from_for
@@ -45,7 +45,7 @@ def explain(context: Context) -> Explanation | None:
     if caveat := find_caveat(context):
         explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
     shape = shape_of(context)
-    if explanation.sentence and shape.type in ("list(any)", "map(any)"):
+    if explanation.sentence and is_untyped(context.value()):
         shape = replace(shape, type=None)  # The sentence says as much.
     return replace(explanation, shape=shape)
 
@@ -57,6 +57,8 @@ def meaning(context: Context) -> Explanation | None:
             for splat in found:
                 if splat.role is Role.MAP:
                     return _wrapped_map(splat)
+            if any(splat.role is Role.UNKNOWN and not splat.site.each_steps for splat in found):
+                return Explanation(splat_sentence(found))  # A `for` fails just where `var.untyped[*]` is needed.
             return Explanation(splat_sentence(found), equivalent=to_for(node, context.source_text, context.scope))
         case For():
             return Explanation(loop_sentence(context, node), equivalent=_equivalent_splat(context, node))

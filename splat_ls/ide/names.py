@@ -14,8 +14,7 @@ from splat_ls.semantic.definitions import argument_context, binding_iteration
 from splat_ls.semantic.references import exact_address, prefix
 from splat_ls.splat.site import step_name
 from splat_ls.splat.text import equivalent_steps
-from splat_ls.syntax.nodes import For, Node, TemplateFor, Traversal, has_splat
-from splat_ls.value.shown import Detail, may_show
+from splat_ls.syntax.nodes import Call, For, Node, TemplateFor, Traversal, has_splat
 from splat_ls.value.type import Kind
 
 
@@ -67,7 +66,7 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and (keys := instance_keys(for_each)):
-        return Explanation("The instance's key, which is one of these", shape=keys)
+        return Explanation("One of the instances' keys", shape=keys)
     if is_set or not is_key:
         return _explain_element(context, for_each, path=equivalent_steps(reference, context.source_text, start=1))
     # Only a `dynamic` block can go over a list by position.
@@ -119,7 +118,7 @@ def _is_built_by_iteration(definition: Context) -> bool:
 
 def _explain_local(definition: Context) -> Explanation:
     """Explains a local like its definition, without code that would only make sense there."""
-    if not may_show(definition.value(), Detail.TYPE):
+    if any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call)):
         return Explanation(shape=shape_of(definition))  # A sentence might quote `sensitive("…")`.
     explanation = explain(definition)
     if explanation is None or explanation.is_mistake:

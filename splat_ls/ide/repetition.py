@@ -6,12 +6,12 @@ from splat_ls.ide.element_origin import nonempty_branch, only_element
 from splat_ls.ide.explanation import Explanation
 from splat_ls.ide.loop_sentence import entries_phrase
 from splat_ls.ide.mistake import find_for_each_mistake, find_mistake
-from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, shape_of
+from splat_ls.ide.shape import Shape, is_empty_for_lack_of_input, is_untyped, shape_of
 from splat_ls.ide.wording import each_element_of, public_length, quoted_code
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
 from splat_ls.semantic.context import Context
-from splat_ls.syntax.nodes import Binary, Conditional, For, Keyword, TemplateFor, unwrap
+from splat_ls.syntax.nodes import Binary, Conditional, For, Keyword, TemplateFor, Traversal, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import Detail, may_show, value_outline
@@ -79,6 +79,9 @@ def _explain_repeated(noun: str, for_each: Context) -> Explanation:
     shape = shape_of(for_each)
     if shape.default and for_each.by_default.value().length == 0:
         return Explanation(f"{sentence}. None by default", shape=Shape(type=shape.type))
+    is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
+    if is_only_name and not shape.value and not shape.default:
+        return Explanation()  # The sentence would only read `for_each = var.untyped` aloud.
     return Explanation(sentence, shape=shape)
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.typos import attribute_names
 from splat_ls.syntax.nodes import Call, For, unwrap
-from splat_ls.value.outline import Outline
+from splat_ls.value.outline import Outline, enclosed
 from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -54,21 +55,32 @@ def telling_default(context: Context) -> Outline | None:
     default = context.by_default.value()
     if default.length != context.value().length:
         return value_outline(default)  # For a switch, `[(string)]` says that it's on.
-    return telling_value(context.by_default)
+    if value := telling_value(context.by_default):
+        return value
+    if is_untyped(context.value()) and not is_untyped(default):
+        return enclosed("(", type_of(context.by_default), ")")  # `concat(local.rules, var.untyped)`
+    return None
+
+
+def is_untyped(value: Value) -> bool:
+    """Returns whether a value's type is `any`, `list(any)` or `map(any)`."""
+    if value.is_sequence or (value.is_map and not value.resource_type and not attribute_names(value)):
+        value = value.each
+    return not value.type.kinds - {Kind.UNTYPED}
 
 
 def is_empty_for_lack_of_input(context: Context) -> bool:
     """Returns whether a node is only empty by default because of a variable like `disks = []`, not of a switch."""
-    if not _is_empty(context.by_default.value()):
+    if not _suggests_no_elements(context.by_default.value()):
         return False
     module = context.module
     variables = [address for address in module.addresses if address.startswith("var.")]
     collections = {address for address in variables if _has_empty_collection(module.by_default.value(address))}
     attribute = AttributeContext(module.without_defaults(collections), context.placed)
-    return not _is_empty(Context(attribute, context.node, context.parents).value())
+    return not _suggests_no_elements(Context(attribute, context.node, context.parents).value())
 
 
-def _is_empty(value: Value) -> bool:
+def _suggests_no_elements(value: Value) -> bool:
     """Returns whether a value is an empty collection, or what `one`, `join`, `length` or `alltrue` make of one."""
     return value.length == 0 or value.data in (None, "", 0) or value.data is True
 

@@ -89,7 +89,7 @@ def key_noun(source: Value, name: str | None = None) -> str:
 def value_noun(context: Context) -> str:
     """Returns the noun for the type of a node: `string`, `list`, `object`, or just `value`."""
     value = context.value()
-    if value.resource_type:
+    if value.resource_type or value.is_closed:
         return "object"
     outer_type = str(type_of(context)).partition("(")[0]
     return {"any": "value", "tuple": "list"}.get(outer_type, outer_type)

@@ -146,3 +146,8 @@ def test_the_name_at_the_cursor_is_replaced(typed: str) -> None:
     text, found = completion(f"locals {{\n  x = [var.pools[*].{typed}, 1]\n}}\n")
     assert found
     assert apply_edits(text, [TextEdit(found.span, "node-pool")]).endswith("  x = [var.pools[*].node-pool, 1]\n}\n")
+
+
+def test_attributes_of_a_default():
+    _, found = completion('variable "sites" { default = [{ size = 1 }] }\nlocals { a = var.sites[*].$0')
+    assert found.types == {"size": "number"}

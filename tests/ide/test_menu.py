@@ -54,6 +54,6 @@ def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):
     cause.replace("other = 1", "other = 1000")
 
     at_cause, at_use, *_ = use.actions(use.text.index(".ip"))
-    assert at_cause["title"] == f"Use `flatten({rows})` (in `local.rows`)"
+    assert at_cause["title"] == "Use `flatten(…)` where `local.rows` is defined"
     assert cause.after(at_cause) == cause.text.replace(rows, f"flatten({rows})")
     assert at_use["title"] == "Use `flatten(local.rows)`"

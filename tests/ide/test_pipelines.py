@@ -96,8 +96,8 @@ HOVERS = {
     "$0compact(": "The list without empty strings and nulls\nType: list(string)\nBy default: []",
     "$0for_each = { for subnet": 'The keys of the instances\nBy default: ["dev-app", "prod-db"]',
     "$0for_each = { for i": "One instance for each disk, keyed by its position\nType: map(object({ size = number }))",
-    "name = each.$0value": 'The instance\'s key, which is one of these\nValue: ["a"]',
-    "each.$0key": 'The instance\'s key, which is one of these\nBy default: ["dev-app", "prod-db"]',
+    "name = each.$0value": 'One of the instances\' keys\nValue: ["a"]',
+    "each.$0key": 'One of the instances\' keys\nBy default: ["dev-app", "prod-db"]',
     "$0each.value.vpc": "An element of `local.subnets`\nType: object({ key = string, vpc = string })",
     "each.value.$0vpc": "The `vpc` of an element of `local.subnets`\nType: string",
     "$0for_each = var.disks": (
