@@ -150,6 +150,8 @@ def _list_sentence(loop: _Loop) -> str:
         inner_kinds = " of ".join("maps" if inner.node.braces else "lists" for inner in loops[1:])
         if loops[-1].node.grouping:
             inner_kinds += " of lists"
+        if _has_empty_branch(loops) and not any(nested.node.condition for nested in loops):
+            return f"A list of {inner_kinds}, with {_results(loops)}. Some {inner_kinds} may be empty"
         return f"A list of {inner_kinds}, with {_results(loops)}{_filter(loops)}"
     if loop.node.condition and loop.path_to(loop.node.body) == "":
         return f"A list with {_subset(loop, loop.node.condition, noun='elements')}"
@@ -265,8 +267,7 @@ def _each_owner(outer: _Loop) -> str:
 def _filter(loops: Sequence[_Loop]) -> str:
     """Returns the end of a sentence about nested loops, which says that some elements are left out."""
     conditions = [loop.node.condition for loop in loops if loop.node.condition]
-    has_empty_branch = any(isinstance(loop.body.node, Conditional) for loop in loops[:-1])
-    if has_empty_branch or len(conditions) > 1:
+    if _has_empty_branch(loops) or len(conditions) > 1:
         return _FILTERED
     if not conditions:
         return ""
@@ -276,6 +277,11 @@ def _filter(loops: Sequence[_Loop]) -> str:
     if condition is outermost.node.condition and not outermost.is_used_in(condition):
         return f". Empty if {code or 'the condition'} is false"  # `for k, v in x : k => v if var.create`
     return f", where {code}" if code else _FILTERED
+
+
+def _has_empty_branch(loops: Sequence[_Loop]) -> bool:
+    """Returns whether an inner loop is in `on ? [for …] : []`."""
+    return any(isinstance(loop.body.node, Conditional) for loop in loops[:-1])
 
 
 def _nested_loops(context: Context, through: str | None = None) -> list[_Loop]:

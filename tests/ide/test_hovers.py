@@ -220,6 +220,9 @@ One object for each nic of each host
 flatten([for role, members in var.members : [for member in members : "${role}/${member}"]])
 One string for each member of each role
 
+[for host in var.hosts : host.nics == null ? [] : [for nic in host.nics : nic.ip]]
+A list of lists, with the `ip` of each nic of each host. Some lists may be empty
+
 flatten([for host in var.hosts : host.nics == null ? [] : [for nic in host.nics : nic.ip]])
 One list with the `ip` of each nic of each host, unless it's filtered out
 
