@@ -149,8 +149,10 @@ def _keeps_order(use: Context) -> bool:
             return True  # Terraform 0.11 passed lists as strings.
         case Call(name="formatlist"):
             return not _is_paired(use)
-        case Call(name="coalesce", expand=True):
-            return False
+        case Call(expand=True):
+            return use.parent.value().is_sequence  # `concat(lists...)`, but not `coalesce(ids...)`
+        case Call(name="lookup" | "setproduct"):
+            return True
     return is_kept_by_consumer(use)
 
 
@@ -170,6 +172,8 @@ def _takes_position(use: Context, start: Context) -> bool:
     match use.consumer:
         case Call(name="zipmap" | "formatlist"):
             return _is_paired(use)
+        case Call(name="format", expand=True):
+            return True  # `format("%s to %s", ids...)`
         case Call(name=name):
             return name in _BY_POSITION
         case None if child := use.module.child(called_name(use.placed) or ""):

@@ -53,6 +53,7 @@ VALUES = {
         "[[for pos, o in X : [pos, o.input]], [for _, o in X : o.input]]",
         "[[for n, o in X : n + 1], [for n, o in X : n == 0], { for n, o in X : var.zones[n] => o.input }]",
         "element(X, 0).input",
+        "[flatten([X])[0].input, [for o in try(X, []) : o.input]]",
     ],
     HALF_KEYED: ["zipmap(var.zones, X.*.input)", "element(X[*].input, 0)"],
     ENABLED: [
@@ -156,6 +157,9 @@ def test_list_is_restored(block, value, new):
         (SORTED, "[for _, o in X : o.id]", "all 2"),
         (UNORDERED, "[for o in X : o.id]", "1 of 2"),
         (UNORDERED, "jsonencode(X)", "1 of 2"),
+        (UNORDERED, "flatten([X])[0]", "1 of 3"),
+        (UNORDERED, 'setproduct(X[*].id, ["a"])[0]', "1 of 3"),
+        (UNORDERED, 'format("%s to %s", X[*].id...)', "1 of 3"),
         (UNORDERED, "[for o in X : o.id][0]", "1 of 3"),
     ],
 )
