@@ -35,6 +35,7 @@ from splat_ls.syntax.nodes import (
     Conditional,
     For,
     IndexStep,
+    Number,
     Object,
     TemplateFor,
     Traversal,
@@ -56,6 +57,7 @@ class CauseKind(Enum):
     OPTIONAL_INSTANCE = "a forgotten `one`"
     SWAPPED_VARIABLES = "`for value, key in …`"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
+    PLACEHOLDER = "a `dynamic` block over `[1]`, whose content takes the 1 for an object"
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,6 +92,8 @@ def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     if site.kind is ErrorKind.MISSING_SPLAT:
         detectors.append(_loop_over_lists)
     detectors.append(_optional_instance)
+    if site.name:
+        detectors.append(_placeholder)
     for detect in detectors:
         for suspect in filter(None, map(detect, parts)):
             if site.is_repaired_by(suspect.context, suspect.repair):
@@ -211,6 +215,17 @@ def _one_object(context: Context) -> Cause | None:
         return None
     message = f"{as_code(text_of(source))} is one object, so `for_each` iterates over its attributes"
     return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
+
+
+def _placeholder(context: Context) -> Cause | None:
+    """Suspects the `for_each = var.disk == null ? [] : [1]` of a `dynamic` block that reads `disk.value.size`."""
+    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic":
+        return None
+    match context.unwrapped.node:
+        case Conditional(yes=Tuple(items=(Number() as item,))) | Conditional(no=Tuple(items=(Number() as item,))):
+            message = f"The block iterates over `[{item.text}]`, so its `value` is a number and has no attributes"
+            return Cause(CauseKind.PLACEHOLDER, context, ANY_VALUE, message=message)
+    return None
 
 
 def _not_expanded(context: Context) -> Cause | None:

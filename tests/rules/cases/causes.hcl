@@ -161,3 +161,21 @@ locals {
 #> manual: Use `[for o in local.id : upper(o)]`
   b  = try(lower(local.id), "")
 }
+
+### A placeholder that's read as an object
+resource "other_thing" "this" {
+  dynamic "host" {
+    for_each = var.on ? [1] : []
+    content {
+      name = try(host.value.name, null)
+#>               ^^^^^^^^^^^^^^^ warning unknown-attribute: The block iterates over `[1]`, so its `value` is a number and has no attributes (the fallback always wins)
+      port = try(host.value.port, null)
+    }
+  }
+}
+
+### `...` fails for an empty list, so `flatten` is offered too
+locals { a = join(",", concat(var.teams[*].users)) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `concat(var.teams[*].users...)`
+#> unsafe: Use `flatten(concat(var.teams[*].users))`
