@@ -262,3 +262,11 @@ locals { a = var.pool.nodes.*.id[*] }
 #> safe: Use `(var.pool.nodes[*].id)[*]`
 #>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
 #> unsafe: Use `coalesce(var.pool.nodes, [])`
+
+### A star as a key
+variable "users" {
+  type    = map(object({ name = string }))
+  default = { ann = { name = "Ann" } }
+}
+locals { a = var.users["*"].name }
+#>           ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.users`: `var.users` has no `*`
