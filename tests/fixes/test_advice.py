@@ -202,7 +202,8 @@ def test_fix_that_uncovers_another_fault():
     [
         ("{ for k, v in var.sites : k => v if var.on }", "var.sites", True),
         ("{ for o in var.hosts : o.name => o }", "{ for host in var.hosts : host.name => 1 if host.up }", True),
-        ('toset(["a", "b"])', "{ a = 1, c = 2 }", True),
+        ('toset(["a", "b"])', "{ a = 1 }", True),
+        ('toset(["a", "b"])', "{ a = 1, c = 2 }", False),
         ("{ for o in var.sites : o.name => o }", "{ for o in var.sites : o.net => o }", False),
         ("{ for o in var.sites : upper(o.name) => o }", "{ for o in var.sites : lower(o.name) => o }", False),
     ],
