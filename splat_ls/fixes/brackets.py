@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from splat_ls.fixes.fix import Fix, alternative
-from splat_ls.fixes.one_element import own_element
+from splat_ls.fixes.one_element import likely_element, own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
 from splat_ls.semantic.context import Context, plain_splat
 from splat_ls.semantic.instance_keys import has_at_most_one
@@ -22,6 +22,7 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
+            yield from map(alternative, likely_element(splat.context, splat.site.source, splat.each_code))
         return
     if len(items) > 1 and all(item.value().type.kinds for item in items):
         yield replace_node(context, f"concat({', '.join(_lists(items))})")

@@ -113,7 +113,8 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
 
     if site.splat is None:
         # The author of `toset(x[*].id)[0]` knows that there are several.
-        has_several = site.provenance and isinstance(definition(context.module, collection), Call)
+        is_converted = isinstance(definition(context.module, collection), Call)
+        has_several = is_converted and site.failure.actual.length != 1
         if is_first and not has_several:
             yield replace_node(context, f"one({code}{for_all})")
         yield manual(replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}"))

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from splat_ls.fixes.fix import Fix, guess, manual
-from splat_ls.fixes.replace import replace_node
-from splat_ls.semantic.context import Context
+from splat_ls.fixes.replace import replace_node, with_replaced
+from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.definitions import upstream
+from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.splat.from_for import mentions
-from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
+from splat_ls.syntax.nodes import Call, Interpolation, Literal, Template, Tuple, unwrap
 from splat_ls.text.span import Span
 
 
@@ -21,6 +23,12 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         if strings := _string_for_each_element(parent, template, {context.span(): code}):
             yield replace_node(parent.outer.parent, strings)
         return
+    if isinstance(template, Template) and not template.heredoc and isinstance(parent.consumer, Tuple):
+        # `["10.0.0.0/8", "${x[*].ip}/32"]`
+        strings = _string_for_each_element(parent, template, {context.span(): code})
+        if strings and _is_part_of_word(context):
+            brackets = parent.outer.parent
+            yield manual(replace_node(brackets, f"flatten({with_replaced(brackets, {parent.span(): strings})})"))
     joined = replace_node(context, f'join(", ", {code})')
     if _is_part_of_word(context) or isinstance(parent.consumer, Tuple):
         yield guess(joined, "one string for all")
@@ -28,6 +36,8 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
     elif context.enclosing_loops and not _reads_loop(context):
         yield manual(joined)  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
+    elif _stands_for_one_value(context):
+        yield manual(joined)
     else:
         yield joined
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
@@ -54,6 +64,15 @@ def _string_for_each_element(context: Context, template: Template, codes: Mappin
     if has_only_lists and all(item.strip() == "%s" for item in pattern.split(",")):
         return f"concat({', '.join(arguments)})"  # `["${a[*].id}, ${b[*].id}"]`
     return f'formatlist("{pattern}", {", ".join(arguments)})'
+
+
+def _stands_for_one_value(context: Context) -> bool:
+    """Returns whether a list is like `try(x[*].id, "")`, or a local that holds the splat of an optional block."""
+    match context.unwrapped.node:
+        case Call(name="try", arguments=(*_, fallback)):
+            return context.value(fallback).is_primitive
+    in_locals = [part for part in upstream(context) if part.attribute.identity != context.attribute.identity]
+    return any(has_at_most_one(splat) for part in in_locals for splat in splats(part))
 
 
 def _reads_loop(context: Context) -> bool:

@@ -31,11 +31,25 @@ def is_typo(value: Value, written: str) -> bool:
     changed = written[edit.span.start : edit.span.end] + edit.text
     if changed.isdecimal():
         return False  # `ipv4_address` and `ipv6_address`
+    if _is_other_short_word(written, known):
+        return False
 
     ends_word = written[edit.span.end :][:1] in ("", "_")
     is_double_s = written[: edit.span.start].endswith("s")  # `addres` is a typo.
     is_plural = changed == "s" and ends_word and not is_double_s  # `subnet_id` and `subnet_ids`
     return not is_plural
+
+
+def _is_other_short_word(written: str, known: str) -> bool:
+    """Returns whether two names differ in a word so short that the other letter is probably meant."""
+    for ours, theirs in zip(written.lower().split("_"), known.lower().split("_"), strict=False):
+        if len(ours) != len(theirs) or sorted(ours) == sorted(theirs):
+            continue  # `di` is a typo for `id`.
+        if len(ours) <= 2:
+            return True  # `zone_a` and `zone_b`
+        if len(ours) == 3 and ours[0] != theirs[0]:
+            return True  # `uid` and `gid`
+    return False
 
 
 def _is_one_typo_away(written: str, name: str) -> bool:

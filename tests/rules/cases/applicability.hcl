@@ -227,3 +227,65 @@ resource "terraform_data" "this" {
 #> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 }
+
+### Other readers of a local work today
+locals {
+  id    = terraform_data.maybe[*].id
+  upper = upper(local.id)
+#>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> manual: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `[for o in local.id : upper(o)]`
+  size  = length(local.id)
+}
+
+locals {
+  users = [for team in var.teams : team.users]
+  text  = join(",", local.users)
+#>                  ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(local.users)`
+  sizes = [for users in local.users : length(users)]
+}
+
+### No type says that one value belongs here
+resource "other_thing" "this" { password = var.on ? terraform_data.site[*].id : null }
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+resource "other_thing" "this" { passwords = terraform_data.site[*].id }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+locals { a = { id = terraform_data.site[*].id } }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+locals { a = format("CN=%v", terraform_data.site[*].id) }
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+locals { a = var.on ? var.any : (var.off ? var.hosts.name : null) }
+#>                                         ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name`
+#> manual: Use `var.hosts[*].name`
+#> guess: Use `var.hosts[0].name` (only the first)
+
+locals { a = "Host ${try(terraform_data.three[*].id, "")}" }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", try(terraform_data.three[*].id, ""))`
+#> guess: Use `jsonencode(try(terraform_data.three[*].id, ""))` (as JSON)
+
+locals {
+  id   = var.on ? terraform_data.maybe[*].id : null
+  text = "Host ${local.id}"
+#>               ^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", local.id)`
+#> guess: Use `jsonencode(local.id)` (as JSON)
+}

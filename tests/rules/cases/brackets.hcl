@@ -65,3 +65,12 @@ variable "rows" { type = list(list(string)) }
 
 locals { a = join(",", ["${var.host}"]) }
 #>                     ^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of objects
+
+### Two counts that may be the same
+resource "aws_instance" "this" {
+  count           = var.size
+  security_groups = [terraform_data.three[*].id]
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+#> alternative: Use `terraform_data.three[count.index].id`
+}

@@ -38,3 +38,8 @@ locals { a = var.hosts[*].name == tostring(null) }
 
 locals { a = index([for i in [1] : [for j in [1] : j]], "a") }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `index` finds no such element
+
+### A source in parentheses
+locals { a = (var.on ? var.hosts : [])[*].name == [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
+#> unsafe: Use `length(var.on ? var.hosts : []) == 0`

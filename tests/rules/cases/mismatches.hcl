@@ -202,3 +202,26 @@ locals {
 #> manual: Use `tolist(local.zones)[0]`
 #> guess: Use `local.zones` (all elements)
 }
+
+### Brackets would keep a null
+locals { a = concat(var.hosts[*].name, try(var.null_object.name, null)) }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> unsafe: Use `try(var.null_object.name, null)[*]`
+
+### One list for several verbs
+locals { a = format("%s:%s", [for name in ["a", "b"] : name]) }
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
+#> unsafe: Use `format("%s:%s", [for name in ["a", "b"] : name]...)`
+
+### A list in one of several strings
+locals { a = ["10.0.0.0/8", "${var.hosts[*].name}/32"] }
+#>                             ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `flatten(["10.0.0.0/8", formatlist("%s/32", var.hosts[*].name)])`
+#> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+
+### A list that's converted to a set has several elements
+locals { a = [for team in var.teams : toset(team.users)[0]] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^ warning missing-splat: `toset(team.users)` is a set, so it has no `[0]`
+#> manual: Use `tolist(toset(team.users))[0]`
+#> guess: Use `toset(team.users)` (all elements)

@@ -41,3 +41,14 @@ resource "terraform_data" "this" {
   input    = each.value.name.ips
 #>           ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `each.value.name` is a string, so it has no `ips`
 }
+
+### A literal may leave out an optional key
+locals { a = [for user in [{ uid = 1, zone_a = "a" }] : [try(user.gid, 100), try(user.zone_b, "b")]] }
+
+locals { a = [for user in [{ uid = 1 }] : try(user.udi, 100)] }
+#>                                            ^^^^^^^^ warning unknown-attribute: The elements have no `udi` (the fallback always wins)
+#> manual: Use `user.uid`
+
+locals { a = [for host in var.hosts : try(host.nmae, "")] }
+#>                                        ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae` (the fallback always wins)
+#> unsafe: Use `host.name`
