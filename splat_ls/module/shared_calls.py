@@ -21,7 +21,7 @@ class SharedCalls:
 
     def __init__(self) -> None:
         self._results: dict[Hashable, object] = {}
-        self._numbers: dict[Value, int] = {}
+        self._numbers: dict[Value, int] = {}  # By identity, so that each value's content is only hashed once.
         self._numbers_by_content: dict[Hashable, int] = {}
 
     def result(self, key: Hashable, compute: Callable[[], T]) -> T:
