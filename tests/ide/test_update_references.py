@@ -54,6 +54,7 @@ VALUES = {
         "[[for n, o in X : n + 1], [for n, o in X : n == 0], { for n, o in X : var.zones[n] => o.input }]",
         "element(X, 0).input",
         "[flatten([X])[0].input, [for o in try(X, []) : o.input]]",
+        "[element(flatten([X]), 0).input, [for i, o in try(X, []) : [i, o.input]]]",
     ],
     HALF_KEYED: ["zipmap(var.zones, X.*.input)", "element(X[*].input, 0)"],
     ENABLED: [
