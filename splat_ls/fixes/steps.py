@@ -14,7 +14,7 @@ from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block
 from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.type_errors import ErrorSite
-from splat_ls.semantic.typos import attribute_names, similar_attribute
+from splat_ls.semantic.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For
@@ -43,7 +43,10 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     if name and is_name(name):
         step = f".{name}" if isinstance(site.step, AttributeStep) else f'["{name}"]'
         fix = replace_node(context, step, site.step)
-        yield fix if site.is_typo else manual(fix)  # `members` may be something else than `member`.
+        if site.is_typo and not is_other_short_word(site.failure.actual, site.name):
+            yield fix
+        else:
+            yield manual(fix)  # `members` may be something else than `member`, and `gid` than `uid`.
     elif site.iterator:
         yield replace_node(context, f"{site.iterator}.value{steps}")  # The element's type is unknown.
 

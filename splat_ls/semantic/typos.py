@@ -31,8 +31,6 @@ def is_typo(value: Value, written: str) -> bool:
     changed = written[edit.span.start : edit.span.end] + edit.text
     if changed.isdecimal():
         return False  # `ipv4_address` and `ipv6_address`
-    if _is_other_short_word(written, known):
-        return False
 
     ends_word = written[edit.span.end :][:1] in ("", "_")
     is_double_s = written[: edit.span.start].endswith("s")  # `addres` is a typo.
@@ -40,8 +38,9 @@ def is_typo(value: Value, written: str) -> bool:
     return not is_plural
 
 
-def _is_other_short_word(written: str, known: str) -> bool:
-    """Returns whether two names differ in a word so short that the other letter is probably meant."""
+def is_other_short_word(value: Value, written: str) -> bool:
+    """Returns whether a typo is in a word so short that the other letter may be meant."""
+    known = similar_attribute(value, written) or written
     for ours, theirs in zip(written.lower().split("_"), known.lower().split("_"), strict=False):
         if len(ours) != len(theirs) or sorted(ours) == sorted(theirs):
             continue  # `di` is a typo for `id`.
