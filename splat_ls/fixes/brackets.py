@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from splat_ls.fixes.fix import Fix, alternative
+from splat_ls.fixes.fix import Fix, alternative, manual
 from splat_ls.fixes.one_element import likely_element, own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
 from splat_ls.semantic.context import Context, plain_splat
 from splat_ls.semantic.instance_keys import has_at_most_one
-from splat_ls.syntax.nodes import Template, Tuple
+from splat_ls.semantic.references import block_reference
+from splat_ls.syntax.nodes import IndexStep, Template, Tuple
 
 
 def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
@@ -24,6 +25,20 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
             yield from map(alternative, likely_element(splat.context, splat.site.source, splat.each_code))
         return
+    fixes = _flat_lists(context, items)
+    if _lists_instances(items):
+        fixes = map(manual, fixes)
+    yield from fixes
+
+
+def _lists_instances(items: Sequence[Context]) -> bool:
+    """Returns whether the items are like `[x[*].ip, x[1].ip]`, where the star probably stands for an index."""
+    references = [reference for item in items if (reference := block_reference(item))]
+    picked = {reference.block for reference in references if isinstance(reference.key, IndexStep)}
+    return any(reference.block in picked and not isinstance(reference.key, IndexStep) for reference in references)
+
+
+def _flat_lists(context: Context, items: Sequence[Context]) -> Iterator[Fix | None]:
     if len(items) > 1 and all(item.value().type.kinds for item in items):
         yield replace_node(context, f"concat({', '.join(_lists(items))})")
     # This keeps comments, takes sets, and works whether or not an item of unknown type is a list.

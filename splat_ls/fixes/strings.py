@@ -36,7 +36,7 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
     elif context.enclosing_loops and not _reads_loop(context):
         yield manual(joined)  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
-    elif _stands_for_one_value(context):
+    elif _stands_for_one_value(context) or _is_quoted(context):
         yield manual(joined)
     else:
         yield joined
@@ -73,6 +73,14 @@ def _stands_for_one_value(context: Context) -> bool:
             return context.value(fallback).is_primitive
     in_locals = [part for part in upstream(context) if part.attribute.identity != context.attribute.identity]
     return any(has_at_most_one(splat) for part in in_locals for splat in splats(part))
+
+
+def _is_quoted(context: Context) -> bool:
+    """Returns whether an interpolation is one string of a document, like `"Resource": "${x[*].arn}"` in a heredoc."""
+    interpolation = context.outer.node
+    before = context.source_text[: interpolation.start]
+    after = context.source_text[interpolation.end :]
+    return before.endswith('"') and after.startswith(('"', '\\"'))
 
 
 def _reads_loop(context: Context) -> bool:

@@ -289,3 +289,90 @@ locals {
 #> manual: Use `join(", ", local.id)`
 #> guess: Use `jsonencode(local.id)` (as JSON)
 }
+
+locals { a = { subnet_id = terraform_data.site[*].id } }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+resource "other_thing" "this" { address = terraform_data.site[*].id }
+#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+locals { a = "{ \"Resource\": \"${terraform_data.three[*].id}\" }" }
+#>                                ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", terraform_data.three[*].id)`
+#> guess: Use `jsonencode(terraform_data.three[*].id)` (as JSON)
+
+locals { a = join(",", [terraform_data.three[*].id, terraform_data.three[1].id]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `concat(terraform_data.three[*].id, [terraform_data.three[1].id])`
+#> manual: Use `flatten([terraform_data.three[*].id, terraform_data.three[1].id])`
+
+### One instance would fit as well as all
+resource "aws_instance" "this" {
+  for_each               = var.tags
+  security_groups        = other_thing.keyed[*].groups
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(other_thing.keyed)[*].groups`
+#> manual: Use `[for o in other_thing.keyed : o.groups]`
+#> guess: Use `other_thing.keyed[each.key].groups` (if the keys match)
+  vpc_security_group_ids = terraform_data.site[*].id
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+  user_data              = join(",", other_thing.keyed[*].id)
+#>                                   ^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(other_thing.keyed)[*].id`
+#> unsafe: Use `[for o in other_thing.keyed : o.id]`
+#> guess: Use `other_thing.keyed[each.key].id` (if the keys match)
+}
+
+locals { a = { name = other_thing.keyed.name } }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.keyed` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in other_thing.keyed : k => o.name }` (keeps the keys)
+#> manual: Use `values(other_thing.keyed)[*].name`
+#> guess: Use `other_thing.keyed["eu"].name` (only this instance)
+#> guess: Use `other_thing.keyed["us"].name` (only this instance)
+
+### A working reader is next to the failing one, or is an argument
+locals {
+  users = [for team in var.teams : team.users]
+  both  = { a = join(",", local.users), b = [for users in local.users : length(users)] }
+#>                        ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(local.users)`
+}
+
+locals {
+  id    = terraform_data.maybe[*].id
+  upper = upper(local.id)
+#>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> manual: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `[for o in local.id : upper(o)]`
+}
+resource "terraform_data" "this" { input = local.id }
+
+### Another key may be meant
+resource "aws_instance" "this" {
+  for_each        = var.tags
+  security_groups = [terraform_data.site.id]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `values(terraform_data.site)[*].id` (without the brackets)
+#> guess: Use `terraform_data.site[each.key].id` (if the keys match)
+}
+
+locals { a = [for key, site in var.sites : [for peer in site.ips : terraform_data.site.id]] }
+#>                                                                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `terraform_data.site[key].id`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
+
+locals { a = [for name in var.names : [for key, site in var.sites : terraform_data.site.id]] }
+#>                                                                  ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.site[key].id`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`

@@ -179,3 +179,14 @@ locals { a = join(",", concat(var.teams[*].users)) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
 #> unsafe: Use `concat(var.teams[*].users...)`
 #> unsafe: Use `flatten(concat(var.teams[*].users))`
+
+### A placeholder's value stands for the instance's
+resource "other_thing" "this" {
+  for_each = var.sites
+  dynamic "site" {
+    for_each = var.on ? [1] : []
+    content { name = site.value.name }
+#>                   ^^^^^^^^^^^^^^^ error unknown-attribute: The block iterates over `[1]`, so its `value` is a number and has no attributes
+#> manual: Use `each.value.name`
+  }
+}

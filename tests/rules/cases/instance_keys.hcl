@@ -190,8 +190,8 @@ locals { a = "ids: ${terraform_data.site.id}" }
 
 locals { a = [for k in var.names : terraform_data.site.id] }
 #>                                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `{ for p, o in terraform_data.site : p => o.id }` (keeps the keys)
-#> unsafe: Use `values(terraform_data.site)[*].id`
+#> manual: Use `{ for p, o in terraform_data.site : p => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
 
 locals { a = terraform_data.named.*[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` is a map, so `[*]` wraps it in a one-element list
@@ -359,3 +359,15 @@ locals { a = terraform_data.region["1"].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.region` has no instance `["1"]`
 #> guess: Use `terraform_data.region["eu"].id` (only this instance)
 #> guess: Use `terraform_data.region["us"].id` (only this instance)
+
+### The other block has some of the keys, and a condition picks them
+variable "nets" { default = { a = { public = true }, b = { public = false } } }
+resource "terraform_data" "public" { for_each = { for k, v in var.nets : k => v if v.public } }
+resource "terraform_data" "this" {
+  for_each = var.nets
+  input    = each.value.public ? terraform_data.public.id : null
+#>                               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.public` uses `for_each`, so it needs a key
+#> manual: Use `terraform_data.public[each.key].id`
+#> manual: Use `{ for k, o in terraform_data.public : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.public)[*].id`
+}

@@ -36,8 +36,8 @@ resource "terraform_data" "host" {
 }
 output "a" { value = [for host in var.names : terraform_data.host[*].input[host]] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.host)[*].input[host]`
-#> unsafe: Use `[for o in terraform_data.host : o.input[host]]`
+#> manual: Use `values(terraform_data.host)[*].input[host]`
+#> manual: Use `[for o in terraform_data.host : o.input[host]]`
 #> manual: Use `{ for k, o in terraform_data.host : k => o.input[host] }` (keeps the keys)
 
 ### Code that relies on positions

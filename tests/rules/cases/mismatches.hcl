@@ -225,3 +225,8 @@ locals { a = [for team in var.teams : toset(team.users)[0]] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^ warning missing-splat: `toset(team.users)` is a set, so it has no `[0]`
 #> manual: Use `tolist(toset(team.users))[0]`
 #> guess: Use `toset(team.users)` (all elements)
+
+### A numbered verb
+locals { a = format("%s-%5[1]s", terraform_data.three[*].id) }
+#>                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
+#> unsafe: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)`

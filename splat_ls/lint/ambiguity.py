@@ -1,0 +1,97 @@
+"""Recognizes valid fixes of code that the author may well have meant differently."""
+
+from __future__ import annotations
+
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.expected_type import expectation
+from splat_ls.semantic.context import Context, plain_splat
+from splat_ls.semantic.definitions import iterations
+from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
+from splat_ls.semantic.references import block_reference
+from splat_ls.semantic.type_errors import error_sites, is_declared
+from splat_ls.splat.from_for import mentions
+from splat_ls.syntax.nodes import (
+    AttributeStep,
+    Call,
+    Conditional,
+    IndexStep,
+    ObjectItem,
+    Tuple,
+    key_name,
+)
+from splat_ls.value.type import SEQUENCES
+
+
+def has_other_reading(before: Context, after: Context) -> bool:
+    """Returns whether the replaced node could mean something else than its replacement."""
+    return (
+        _overrides_default(before)
+        or _passes_list_for_one_value(before, after)
+        or _may_lack_key(before, after)
+        or _takes_key_of_outer_loop(before, after)
+    )
+
+
+def _overrides_default(before: Context) -> bool:
+    """Returns whether a fix renames the `size` of `try(each.value.size, 10)`, which a literal may just leave out."""
+    for site in error_sites(before.attribute):
+        if site.is_typo and site.failure.guard.is_caught and site.context.contains(before):
+            return not is_declared(before.module, site.failure.actual)
+    return False
+
+
+def _passes_list_for_one_value(before: Context, after: Context) -> bool:
+    """Returns whether a fix for `map[*].id` gives all IDs to code that has no type, but seems to take one."""
+    splat = plain_splat(before)
+    new = after.value()
+    if splat is None or not splat.source_value.is_map or not (new.is_sequence or new.is_map):
+        return False
+    for use in final_uses(before, passes_on=_is_one_of_results):
+        match use.consumer:
+            case Call(name="format", expand=False):
+                return True  # `format("CN=%s", …)`
+            case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
+                return True  # `{ subnet_id = x[*].id }`
+            case None if is_opaque(use) and not use.is_for_each and _is_singular(use.placed.attribute.name):
+                return True  # `password = …`
+    return False
+
+
+def _is_one_of_results(use: Context) -> bool:
+    return isinstance(use.consumer, Conditional) or (isinstance(use.consumer, Call) and use.consumer.name == "try")
+
+
+def _is_singular(name: str) -> bool:
+    return name.endswith(("ss", "us")) or not name.endswith(("s", "list"))
+
+
+def _may_lack_key(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes all instances of a `for_each` block, where one of them would fit as well."""
+    bracketed = None
+    if isinstance(before.node, Tuple) and len(before.node.items) == 1:
+        bracketed = before.inside(before.node.items[0])
+    reference = block_reference(bracketed or before)
+    new = after.value()
+    if reference is None or reference.block.repetition is not Repetition.FOR_EACH or block_reference(after):
+        return False
+    if not (new.is_sequence or new.is_map):
+        return False
+    if bracketed and any(iterations(before)):
+        return True  # `pool_ids = [x.id]` may mean `[x[each.value.pool].id]`.
+    parameter = parameter_for(after)
+    if after.consuming_loop or (parameter and parameter.type.kinds & SEQUENCES):
+        return False  # `join(",", x.id)`
+    if new.each.is_primitive and expectation(after.module, after.placed).type.kinds & SEQUENCES and not after.consumer:
+        return False  # `subnet_ids = x.id`
+    if any(iterations(before)):
+        return True  # `subnets = module.net[*].subnets` may mean `module.net[each.value.net].subnets`.
+    return isinstance(reference.key, AttributeStep) and before.consumer is not None  # `{ name = x.name }`
+
+
+def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
+    """Returns whether a fix writes `x[zone]` in `for zone, … : [for child in … : x.id]`, where `child` may be meant."""
+    reference = block_reference(after)
+    if reference is None or not isinstance(reference.key, IndexStep):
+        return False
+    names = [name for loop in after.enclosing_loops[:-1] for name in loop.names]
+    return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)
