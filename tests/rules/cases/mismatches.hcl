@@ -230,3 +230,8 @@ locals { a = [for team in var.teams : toset(team.users)[0]] }
 locals { a = format("%s-%5[1]s", terraform_data.three[*].id) }
 #>                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
 #> unsafe: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)`
+
+### The verbs are unknown
+locals { a = [for pattern in ["%s"] : format(pattern, terraform_data.three[*].id)] }
+#>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
+#> unsafe: Use `formatlist(pattern, terraform_data.three[*].id)`
