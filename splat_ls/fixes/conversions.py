@@ -112,7 +112,7 @@ def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
         if context.value().each.type.kind in SCALARS:
             return rewrite(context, f"flatten({new})", remark="stays a tuple")  # `[for o in x : o.name] == []`
         return _type_shows(observer)
-    if all(source.is_sequence or source.is_map for source in sources):
+    if all(source.is_collection for source in sources):
         return rewrite(context, new)
     return rewrite(context, new, remark="if it's a map" if new.startswith("values(") else "if it's a list")
 
@@ -163,8 +163,7 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
 
 def _stays_tuple(splat: Splat) -> bool:
     """Returns whether both a splat and its `for` are tuples. The conditional that tests for null returns a list."""
-    source = splat.source_value
-    return source.type.kind is Kind.TUPLE or (splat.role is Role.SINGLE and source.null is Nullness.NEVER)
+    return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
 
 
 def _observer(context: Context, changed_levels: Sequence[bool]) -> str | None:
@@ -197,7 +196,7 @@ def _try_tells_apart(context: Context, source: Value) -> bool:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
             return False  # `try(x[*].a, [])` is empty either way.
-    return not (source.is_sequence or source.is_map) or _may_be_untyped_null(source)
+    return not source.is_collection or _may_be_untyped_null(source)
 
 
 def _only_splat_fails(context: Context, splat: Node) -> bool:

@@ -52,7 +52,7 @@ def null_fixes(first: NullUse) -> Iterator[Candidate]:
 
 def refuses_null(context: Context) -> bool:
     """Returns whether a node is an argument of a function that doesn't take null there."""
-    if isinstance(context.consumer, Call) and context.consumer.name in ("format", "formatlist"):
+    if context.consuming_function in ("format", "formatlist"):
         return True  # Their signatures allow null, but `%s` doesn't.
     parameter = parameter_for(context)
     return parameter is not None and not parameter.takes_null

@@ -92,8 +92,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
 
 def _counts_inner_list(site: ErrorSite) -> bool:
     """Returns whether the code is like `length(var.hosts.nics)`. With `[*]`, it would count hosts, not NICs."""
-    consumer = site.context.consumer
-    if not isinstance(consumer, Call) or consumer.name != "length":
+    if site.context.consuming_function != "length":
         return False
     node, at = site.position
     return not apply_steps(site.failure.actual.each, node.steps[at:], site.context.scope).is_primitive

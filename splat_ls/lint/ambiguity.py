@@ -44,7 +44,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     """Returns whether a fix for `map[*].id` gives all IDs to code that has no type, but seems to take one."""
     splat = plain_splat(before)
     new = after.value()
-    if splat is None or not splat.source_value.is_map or not (new.is_sequence or new.is_map):
+    if splat is None or not splat.source_value.is_map or not new.is_collection:
         return False
     for use in final_uses(before, passes_on=_is_one_of_results):
         match use.consumer:
@@ -58,7 +58,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
 
 
 def _is_one_of_results(use: Context) -> bool:
-    return isinstance(use.consumer, Conditional) or (isinstance(use.consumer, Call) and use.consumer.name == "try")
+    return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
 
 def _is_singular(name: str) -> bool:
@@ -74,7 +74,7 @@ def _may_lack_key(before: Context, after: Context) -> bool:
     new = after.value()
     if reference is None or reference.block.repetition is not Repetition.FOR_EACH or block_reference(after):
         return False
-    if not (new.is_sequence or new.is_map):
+    if not new.is_collection:
         return False
     if bracketed and any(iterations(before)):
         return True  # `pool_ids = [x.id]` may mean `[x[each.value.pool].id]`.

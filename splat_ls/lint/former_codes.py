@@ -27,7 +27,7 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
         case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
             # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)
-        case Splat() if code == "map-splat" and (subject.source_value.origin or "").startswith("module."):
+        case Splat() if code == "map-splat" and subject.source_value.is_from_module:
             # So does the splat of a remote module's output, until `init` shows that it's a map.
             yield from _codes_of_use(context)
         case ErrorSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):

@@ -253,7 +253,7 @@ def _optional_instance(context: Context) -> Cause | None:
     if context.placed.blocks[0].type != "locals":
         return None
     whole = context
-    while isinstance(whole.consumer, Call) and whole.consumer.name == "sensitive":
+    while whole.consuming_function == "sensitive":
         whole = whole.outer.parent
     splat = plain_splat(context)
     if whole.consumer or splat is None or splat.role is not Role.LIST or not has_at_most_one(splat):

@@ -17,8 +17,8 @@ def is_idiom(splat: Splat) -> bool:
     if splat.site.rest:
         return False  # `length(x.*[0])` gets no list.
     context = splat.context
-    if isinstance(context.consumer, Call):
-        return context.consumer.name in _LIST_FUNCTIONS
+    if context.consuming_function in _LIST_FUNCTIONS:
+        return True
     if splat.site.each_steps:
         return False  # Only a bare `x[*]` is the idiom in a loop, not `x[*].id`.
     if context.is_for_each:

@@ -129,7 +129,7 @@ def is_used_by_position(context: Context) -> bool:
 def shows_order(context: Context) -> bool:
     """Returns whether the order of a list can affect any result, if only that of an output."""
     for use in final_uses(context):
-        if isinstance(use.consumer, Call) and use.consumer.name in _UNORDERED:
+        if use.consuming_function in _UNORDERED:
             continue  # `length(ids)`
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             continue  # `vpc_security_group_ids = ids`

@@ -37,7 +37,7 @@ def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | N
         if not site.context.contains(reference):
             continue
         declared = reference.value()
-        if (declared.is_sequence or declared.is_map) and reference.by_default.value().data is None:
+        if declared.is_collection and reference.by_default.value().data is None:
             return reference
     return None
 

@@ -10,7 +10,7 @@ from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import from_for, is_over_one_value
-from splat_ls.syntax.nodes import Call, For, Object, Traversal
+from splat_ls.syntax.nodes import For, Object, Traversal
 from splat_ls.value.type import SCALARS, SEQUENCES, Kind
 from splat_ls.value.value import Value
 
@@ -47,8 +47,8 @@ def enabled_block_as_list(context: Context) -> Declaration | None:
 
 
 def _is_used_as_list(context: Context) -> bool:
-    if isinstance(context.consumer, Call):
-        return context.consumer.name in _LIST_FUNCTIONS
+    if context.consuming_function in _LIST_FUNCTIONS:
+        return True
     return context.is_for_each or context.consuming_loop is not None
 
 

@@ -26,7 +26,7 @@ def widened(value: Value, peers: Value, *, may_coerce: bool = False) -> Value:
         return replace(value, type=UNKNOWN_TYPE)
     if value.is_primitive:
         return _primitive(value, peers, may_coerce=may_coerce)
-    if not (value.is_sequence or value.is_map):
+    if not value.is_collection:
         return replace(value, type=UNKNOWN_TYPE, element=None)
     if peers.type.shape is not None and peers.length == value.length:
         # Objects with the same attributes, or tuples of the same length, are unified member by member.
