@@ -18,7 +18,7 @@ from splat_ls.semantic.context import Context, Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.site import Role, SplatSite, splat_sites
-from splat_ls.splat.text import equivalent_steps, keeps_comments
+from splat_ls.splat.text import keeps_comments
 from splat_ls.splat.to_for import to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
@@ -143,7 +143,7 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     source = splat.source_value
     name = splat_variables(splat.site.traversal, context.scope.bound, naming)[0]
     body = name + splat.each_code
-    rest = equivalent_steps(splat.site.traversal, context.source_text, start=splat.site.each_end)
+    rest = splat.steps_code(splat.site.each_end)
     if splat.role is Role.SINGLE:
         return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
 

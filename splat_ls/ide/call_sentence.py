@@ -6,7 +6,7 @@ from typing import Final
 
 from splat_ls.ide.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.wording import elements, public_length
-from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.context import Context, plain_splat, splats
 from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.semantic.messages import as_code
 from splat_ls.splat.site import Role
@@ -97,7 +97,5 @@ def _has_at_most_one(list_: Context) -> bool:
     """Returns whether a splat or `for` goes over a switch, or a splat over one value."""
     if isinstance(list_.node, For):
         return elements(list_, list_.node.source).is_switch
-    found = splats(list_)
-    if not found or found[0].site.rest:
-        return False
-    return has_at_most_one(found[0])
+    splat = plain_splat(list_)
+    return splat is not None and has_at_most_one(splat)

@@ -14,13 +14,13 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context, splats
-from splat_ls.semantic.messages import as_code, describe
+from splat_ls.semantic.messages import as_clause, as_code, describe
 from splat_ls.semantic.null_defaults import may_splat_null
 from splat_ls.semantic.type_errors import ErrorSite
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for
-from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Node, Traversal
+from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Traversal
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.failure import Demand
 from splat_ls.value.guard import UNGUARDED
@@ -47,7 +47,7 @@ def find_mistake(context: Context) -> Mistake | None:
     """Returns the first mistake in a node."""
     sites = failures_in(context)
     for finding in _findings(context):
-        subject = _subject(context, finding)
+        subject = context.attribute.expression_at(finding.span)
         if subject is None or finding.code in _CAVEATS:
             continue
         site = next((site for site in sites if site.context.node is subject.node), None)
@@ -98,15 +98,6 @@ def _findings(context: Context) -> Sequence[Finding]:
     return check_attribute(context.attribute, RULES, Settings())
 
 
-def _subject(context: Context, finding: Finding) -> Context | None:
-    """Returns the innermost expression of the attribute that contains a finding's span."""
-    for node, candidate in reversed(context.attribute.nodes(Node)):
-        span = candidate.span()
-        if isinstance(node, Expression) and span.start <= finding.span.start and finding.span.end <= span.end:
-            return candidate.unwrapped
-    return None
-
-
 def _makes_fail(site: ErrorSite, context: Context) -> bool:
     """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
     if isinstance(context.node, Expression) and context.value().error:
@@ -121,7 +112,7 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
     if finding.code == "map-splat":
         sentence = _map_sentence(subject, fails=fails) or sentence
     if fails:
-        sentence = f"Fails: {sentence[0].lower()}{sentence[1:]}"
+        sentence = f"Fails: {as_clause(sentence)}"
 
     if finding.code == "legacy-splat-index" and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.

@@ -10,7 +10,6 @@ from splat_ls.semantic.context import Splat
 from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.splat.site import Role
-from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import FullSplatStep, Keyword, LegacySplatStep
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
@@ -46,11 +45,7 @@ def _own_source(splat: Splat) -> str:
     """Returns the code left of the star; of a splat in a splat, from where the element comes in."""
     if splat.site.outer is None:
         return splat.source_text
-    return _steps(splat, splat.site.start, splat.site.marker).removeprefix(".")
-
-
-def _steps(splat: Splat, start: int, end: int | None = None) -> str:
-    return equivalent_steps(splat.site.traversal, splat.context.source_text, start, end)
+    return splat.steps_code(splat.site.start, splat.site.marker).removeprefix(".")
 
 
 def _of_null(splat: Splat) -> str:
@@ -96,13 +91,13 @@ def _of_whole_list(splat: Splat) -> str:
     """Returns the sentence for a legacy splat that's followed by an index or by another splat."""
     site = splat.site
     step = site.rest[0]
-    path = splat.each_code + _steps(splat, start=site.each_end + 1)
+    path = splat.each_code + splat.steps_code(start=site.each_end + 1)
     members = elements(splat.context, site.source)
     if isinstance(step, FullSplatStep | LegacySplatStep):
         return _read_from(path, members.each) + _if_list(splat)  # `x.*.a[*].b`
     position = ordinal(number_of(step))
     owner = f"the {position} {members.name}" if position else f"one {members.name}"
-    index = as_code(_steps(splat, start=site.each_end, end=site.each_end + 1))
+    index = as_code(splat.steps_code(start=site.each_end, end=site.each_end + 1))
     return f"{_read_from(path, owner)}: {index} applies to the whole list"
 
 

@@ -10,7 +10,7 @@ from splat_ls.module.declaration import Repetition, owner_address
 from splat_ls.semantic.calls import CallProblem, Risk, argument_problem
 from splat_ls.semantic.causes import derives_from_mistake
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.messages import as_clause, as_code
 
 
 def switched_off_in_call(argument: AttributeContext) -> Iterator[Violation]:
@@ -43,8 +43,7 @@ def unknown_keys_in_call(argument: AttributeContext) -> Iterator[Violation]:
 
 
 def _failure_message(problem: CallProblem) -> str:
-    clause = problem.description[0].lower() + problem.description[1:]
-    return f"This makes the module's {as_code(problem.address)} fail: {clause}"
+    return f"This makes the module's {as_code(problem.address)} fail: {as_clause(problem.description)}"
 
 
 def _violation(argument: AttributeContext, message: str, severity: Severity | None = None) -> Violation:

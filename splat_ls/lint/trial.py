@@ -10,7 +10,7 @@ from typing import Final
 from splat_ls.fixes.fix import Fix
 from splat_ls.semantic.causes import ANY_VALUE
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.syntax.nodes import Call, Expression, Literal, Node, Object, Template, Tuple, children
+from splat_ls.syntax.nodes import Call, Expression, Literal, Object, Template, Tuple, children
 from splat_ls.text.span import Span, TextEdit
 
 _MAX_ITEMS: Final = 20
@@ -40,24 +40,17 @@ def try_fix(subject: Context, fix: Fix) -> Trial | None:
 
     shift = _growth(edit for edit in omissions if edit.span.end <= before.span().start)
     new_span = Span(before.span().start, before.span().end + _growth(edits)).shifted(shift)
-    return Trial(before.unwrapped, _expression_at(fixed, new_span), masked)
+    after = fixed.expression_at(new_span) or fixed.root
+    return Trial(before.unwrapped, after, masked)
 
 
 def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:
     """Returns the innermost expression that contains a node and some edits."""
     while context.parents:
-        if isinstance(context.node, Expression) and all(_is_within(edit.span, context.span()) for edit in edits):
+        if isinstance(context.node, Expression) and all(context.span().contains(edit.span) for edit in edits):
             break
         context = context.parent
     return context
-
-
-def _expression_at(attribute: AttributeContext, span: Span) -> Context:
-    """Returns the innermost expression that covers a span."""
-    for node, context in reversed(attribute.nodes(Node)):
-        if isinstance(node, Expression) and _is_within(span, context.span()):
-            return context.unwrapped
-    return attribute.root
 
 
 def _omit_other_items(context: Context) -> Iterator[TextEdit]:
@@ -79,7 +72,3 @@ def _omit_other_items(context: Context) -> Iterator[TextEdit]:
 
 def _growth(edits: Iterable[TextEdit]) -> int:
     return sum(len(edit.text) - (edit.span.end - edit.span.start) for edit in edits)
-
-
-def _is_within(inner: Span, outer: Span) -> bool:
-    return outer.start <= inner.start and inner.end <= outer.end

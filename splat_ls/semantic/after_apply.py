@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.value.value import Tristate
 
 
@@ -12,11 +11,3 @@ def is_unknown_by_default(attribute: AttributeContext) -> bool:
     if attribute.inference.value.computed is Tristate.NO:
         return False
     return attribute.by_default.inference.value.computed is Tristate.YES
-
-
-def called_name(placed: PlacedAttribute) -> str | None:
-    """Returns the name of the module call that an attribute is an argument of."""
-    match placed.blocks:
-        case (Block(type="module", labels=(name,)),):
-            return name
-    return None

@@ -7,10 +7,9 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
 
-from splat_ls.module.declaration import Repetition, owner_address
+from splat_ls.module.declaration import Repetition, called_name, owner_address
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
-from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.semantic.defaults import missing_instance, reads_optional
 from splat_ls.semantic.messages import describe
@@ -68,18 +67,18 @@ def argument_problem(argument: AttributeContext, risk: Risk) -> CallProblem | No
 
 
 def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
-    variable = f"var.{argument.placed.attribute.name}"
+    variable = argument.child_variable
     if child.declaration(variable) is None or not _may_have(risk, argument, child):
         return False
     planned = argument.by_default
-    if planned.module.block_scope(planned.placed).guard.reach is not Tristate.YES:
+    if planned.reach is not Tristate.YES:
         return False
     return risk is not Risk.OFF or _switches_off(planned.inference.value, child, variable)
 
 
 def _may_have(risk: Risk, argument: AttributeContext, child: Module) -> bool:
     value = argument.inference.value
-    variable = f"var.{argument.placed.attribute.name}"
+    variable = argument.child_variable
     if risk is Risk.OFF:
         may_be_switch = not value.type.kinds or bool(value.type.kinds & {Kind.BOOL, Kind.NUMBER})
         return may_be_switch or bool(value.provenance_within)
@@ -142,7 +141,7 @@ def _evaluated_attributes(module: Module) -> Iterator[PlacedAttribute]:
     for tree in module.files.values():
         for section in tree.sections:
             for placed in section.attributes():
-                owner = module.declaration(owner_address(placed) or "")
+                owner = module.declaration(owner_address(placed))
                 if owner and not owner.is_overridden and "." in placed.attribute.text:
                     yield placed
 
@@ -187,7 +186,7 @@ def _failures(child: Module, called: Module, variable: str, risk: Risk) -> list[
     distinct: dict[Hashable, _InnerFailure] = {}  # Many paths of calls can lead to the same failure.
     for placed in _readers(child, variable, risk):
         reader = AttributeContext(called, placed)
-        if called.block_scope(placed).guard.reach is Tristate.NO:
+        if reader.reach is Tristate.NO:
             continue
         for failure in (*_own_failures(reader, risk), *_passed_on_failures(reader, risk)):
             operand = failure.site and failure.site.failure.operand
@@ -211,7 +210,7 @@ def _passed_on_failures(argument: AttributeContext, risk: Risk) -> list[_InnerFa
     called = argument.module.called(call)
     if child is None or called is None or not _may_have(risk, argument, child):
         return []
-    variable = f"var.{argument.placed.attribute.name}"
+    variable = argument.child_variable
     all_variables = frozenset(f"var.{attribute.name}" for _, attribute in argument.placed.blocks[0].attributes)
     find = partial(_failures, child, called, variable, risk)
     failures = called.shared((_failures, variable, risk), find, all_variables)

@@ -9,7 +9,6 @@ from splat_ls.functions.sequences import ARRAYS
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
-from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers
@@ -69,7 +68,7 @@ def key_source(module: Module, block: Declaration) -> Context | None:
     seen = {block}
     while for_each := argument_context(module, block, "for_each"):
         source = through_locals(for_each)
-        other = module.declaration(exact_address(source.node) or "")
+        other = module.declaration(exact_address(source.node))
         if other is None or other in seen or other.repetition is not Repetition.FOR_EACH:
             return source
         block = other
@@ -176,8 +175,8 @@ def _takes_position(use: Context, start: Context) -> bool:
             return True  # `format("%s to %s", ids...)`
         case Call(name=name):
             return name in _BY_POSITION
-        case None if child := use.module.child(called_name(use.placed) or ""):
-            inner = readers(child, f"var.{use.placed.attribute.name}")
+        case None if child := use.attribute.child:
+            inner = readers(child, use.attribute.child_variable)
             return any(_is_indexed(reader) or is_used_by_position(reader) for reader in inner)
     return isinstance(use.consumer, Traversal)
 

@@ -62,6 +62,11 @@ def short_code(text: str) -> str | None:
     return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
 
 
+def as_clause(sentence: str) -> str:
+    """Returns a sentence for use inside another one."""
+    return sentence[0].lower() + sentence[1:]
+
+
 def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
     failure = site.failure

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.declaration import Declaration, Repetition, called_name
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.after_apply import called_name
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import from_for, is_over_one_value
