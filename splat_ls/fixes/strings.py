@@ -9,8 +9,7 @@ from splat_ls.fixes.replace import replace_node, with_replaced
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.definitions import upstream
 from splat_ls.semantic.instance_keys import has_at_most_one
-from splat_ls.splat.from_for import mentions
-from splat_ls.syntax.nodes import Call, Interpolation, Literal, Template, Tuple, unwrap
+from splat_ls.syntax.nodes import Call, Interpolation, Literal, Template, Tuple, reads_loop, unwrap
 from splat_ls.text.span import Span
 
 
@@ -34,7 +33,7 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         yield guess(joined, "one string for all")
     elif context.source_text[context.outer.node.start - 1] in ":-_":
         yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
-    elif context.enclosing_loops and not _reads_loop(context):
+    elif context.enclosing_loops and not reads_loop(template, context.enclosing_loops[-1]):
         yield manual(joined)  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
     elif _stands_for_one_value(context) or _is_quoted(context):
         yield manual(joined)
@@ -81,12 +80,6 @@ def _is_quoted(context: Context) -> bool:
     before = context.source_text[: interpolation.start]
     after = context.source_text[interpolation.end :]
     return before.endswith('"') and after.startswith(('"', '\\"'))
-
-
-def _reads_loop(context: Context) -> bool:
-    """Returns whether the string around a node uses a variable of the innermost loop."""
-    template = context.outer.parent.node
-    return any(mentions(template, name) for name in context.enclosing_loops[-1].names)
 
 
 def _is_part_of_word(context: Context) -> bool:

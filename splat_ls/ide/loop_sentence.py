@@ -13,9 +13,9 @@ from splat_ls.ide.element_origin import nonempty_branch
 from splat_ls.ide.wording import each_element_of, elements, key_noun, of_path, path_code, quoted_code, value_noun
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.messages import short_code
-from splat_ls.splat.from_for import mentions, steps_from
+from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.loop_variables import element_noun
-from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, unwrap
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, reads_loop, unwrap
 
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
 """A name that's probably a singular noun: `subnet` or `node_pool`, but not `v`, `cfg`, `members` or `enabled`."""
@@ -91,9 +91,6 @@ class _Loop:
     def is_key_variable(self, node: Expression) -> bool:
         inner = unwrap(node)
         return isinstance(inner, Variable) and inner.name == self.node.key_name
-
-    def is_used_in(self, node: Expression) -> bool:
-        return any(mentions(node, name) for name in self.node.names)
 
     def code(self, node: Expression) -> str | None:
         return short_code(self.context.one_line_of(unwrap(node)))
@@ -208,7 +205,7 @@ def _subset(loop: _Loop, condition: Expression, noun: str) -> str:
     """Describes a loop that only filters: `[for o in x : o if …]` or `{ for k, v in x : k => v if … }`."""
     source = quoted_code(loop.source)
     members = f"{noun} of {source}" if source else noun
-    if not loop.is_used_in(condition):
+    if not reads_loop(condition, loop.node):
         return f"all {members}{_filter([loop])}"
     if code := loop.code(condition):
         return f"only the {members} where {code}"
@@ -248,7 +245,7 @@ def _each(loops: Sequence[_Loop]) -> str:
     """Names the elements of nested loops, from the inside out."""
     phrase = loops[-1].each
     for inner, outer in pairwise(reversed(loops)):
-        if not outer.is_used_in(inner.node.source):
+        if not reads_loop(inner.node.source, outer.node):
             phrase += f" and {outer.each}"  # `for zone in var.zones : [for host in var.hosts : …]`
         elif inner.own_noun:
             phrase += f" of {_each_owner(outer)}"
@@ -274,7 +271,7 @@ def _filter(loops: Sequence[_Loop]) -> str:
     outermost = loops[0]
     condition = conditions[0]
     code = outermost.code(condition)
-    if condition is outermost.node.condition and not outermost.is_used_in(condition):
+    if condition is outermost.node.condition and not reads_loop(condition, outermost.node):
         return f". Empty if {code or 'the condition'} is false"  # `for k, v in x : k => v if var.create`
     return f", where {code}" if code else _FILTERED
 

@@ -10,8 +10,7 @@ from splat_ls.ide.wording import capitalized, each_element_of, key_noun, of_path
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.definitions import argument_context, binding_iteration
-from splat_ls.semantic.references import exact_address, prefix
+from splat_ls.semantic.definitions import binding_iteration, local_value
 from splat_ls.splat.site import step_name
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import Call, For, Node, TemplateFor, Traversal, has_splat
@@ -95,13 +94,7 @@ def _explain_element(context: Context, collection: Context, path: str) -> Explan
 
 
 def _explain_local_reference(context: Context, reference: Traversal) -> Explanation | None:
-    address = exact_address(prefix(reference, 1))
-    if address is None or not address.startswith("local."):
-        return None
-    declaration = context.module.declaration(address)
-    if declaration is None:
-        return None
-    definition = argument_context(context.module, declaration, "value")
+    definition = local_value(context)
     if definition is None or not _is_built_by_iteration(definition):
         return None
     if len(reference.steps) > 1:

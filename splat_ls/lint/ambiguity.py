@@ -9,7 +9,6 @@ from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.type_errors import error_sites, is_declared
-from splat_ls.splat.from_for import mentions
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,
@@ -18,6 +17,7 @@ from splat_ls.syntax.nodes import (
     ObjectItem,
     Tuple,
     key_name,
+    mentions,
 )
 from splat_ls.value.type import SEQUENCES
 

@@ -12,7 +12,7 @@ from splat_ls.module.queries import QueryCache
 from splat_ls.module.resolve import Resolver, address_of, repeating_blocks, repetition_arguments, resource_of_self
 from splat_ls.module.values import output_names
 from splat_ls.syntax.items import PlacedAttribute
-from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, Variable, walk
+from splat_ls.syntax.nodes import Expression, Traversal, Variable, leading_names, walk
 from splat_ls.value.scope import Names
 
 Variables: TypeAlias = frozenset[str] | None
@@ -93,12 +93,7 @@ class Inputs:
 def _references(expression: Expression) -> Iterator[Names]:
     for node in walk(expression):
         if isinstance(node, Traversal) and isinstance(node.source, Variable):
-            names = [node.source.name]
-            for step in node.steps:
-                if not isinstance(step, AttributeStep):
-                    break
-                names.append(step.name)
-            yield tuple(names)
+            yield leading_names(node.source, node.steps)
 
 
 def _union(parts: Iterable[Variables]) -> Variables:

@@ -26,7 +26,7 @@ from splat_ls.semantic.readers import affected_attributes, direct_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
-from splat_ls.splat.from_for import COUNTERS, mentions
+from splat_ls.splat.from_for import COUNTERS
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import tokens_with_trivia
 from splat_ls.syntax.nodes import (
@@ -41,6 +41,7 @@ from splat_ls.syntax.nodes import (
     Traversal,
     Tuple,
     Variable,
+    mentions,
 )
 from splat_ls.text.span import Span, TextEdit, apply_edits
 

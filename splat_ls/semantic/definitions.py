@@ -10,7 +10,7 @@ from splat_ls.module.file_names import is_linted
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_name, repeating_blocks
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.references import exact_address, leading_address
+from splat_ls.semantic.references import exact_address, local_of
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, children
 
@@ -70,7 +70,7 @@ def through_locals(context: Context) -> Context:
     seen = set()
     while (address := exact_address(context.node)) and address not in seen:
         seen.add(address)
-        context = _local_value(context.module, address) or context
+        context = local_value(context) or context
     return context
 
 
@@ -87,11 +87,13 @@ def upstream(context: Context) -> Iterator[Context]:
         waiting += [current.inside(child) for child in children(current.node)]
         if iteration := binding_iteration(current):
             waiting.append(iteration.source)
-        elif (leading := leading_address(current.node)) and (local := _local_value(current.module, leading[0])):
+        elif local := local_value(current):
             waiting.append(local)
 
 
-def _local_value(module: Module, address: str) -> Context | None:
-    if address.startswith("local.") and (local := module.declaration(address)):
-        return argument_context(module, local, "value")
-    return None
+def local_value(reference: Context) -> Context | None:
+    """Returns the value of the local that a traversal starts with."""
+    local = local_of(reference.module, reference.node)
+    if local is None:
+        return None
+    return argument_context(reference.module, local, "value")

@@ -13,7 +13,7 @@ from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers
 from splat_ls.semantic.references import exact_address
-from splat_ls.splat.from_for import mentions, steps_from
+from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.text import before_splat, one_line
 from splat_ls.syntax.nodes import (
     Call,
@@ -27,6 +27,7 @@ from splat_ls.syntax.nodes import (
     Variable,
     children,
     key_name,
+    reads_loop,
     unwrap,
 )
 from splat_ls.value.type import Kind
@@ -58,7 +59,7 @@ class KeyList:
             return ""
         assert self.loop.key
         condition = self.loop.condition
-        if condition and any(mentions(condition, name) for name in self.loop.names):
+        if condition and reads_loop(condition, self.loop):
             return None
         return steps_from(unwrap(self.loop.key), self.loop, self.source.source_text)
 

@@ -9,7 +9,7 @@ from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context, Splat
 from splat_ls.semantic.defaults import default_errors
 from splat_ls.semantic.readers import dependents
-from splat_ls.semantic.references import canonical, leading_address, local_expression, resolved_path
+from splat_ls.semantic.references import canonical, local_of, resolved_path
 from splat_ls.semantic.type_errors import ErrorSite, failures_at
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, walk
 from splat_ls.value.value import Nullness, Tristate
@@ -93,7 +93,8 @@ def _is_tested(splat: Splat) -> bool:
         for node in walk(condition):
             if isinstance(node, Traversal) and resolved_path(module, node)[: len(source)] == source:
                 return True
-            if (leading := leading_address(node)) and leading[0] not in seen:
-                seen.add(leading[0])
-                waiting.append(local_expression(module, leading[0]))
+            local = local_of(module, node)
+            if local and local not in seen:
+                seen.add(local)
+                waiting.append(local.expression("value"))
     return False
