@@ -14,11 +14,8 @@ from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.module.module import Module
-from splat_ls.module.resolve import iterator_name
-from splat_ls.semantic.context import Context, contexts, splats
-from splat_ls.semantic.readers import readers
-from splat_ls.syntax.items import PlacedAttribute, attributes_in
+from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.readers import iterator_uses, readers, readers_in_child, variable_uses
 from splat_ls.syntax.nodes import (
     Binary,
     Call,
@@ -28,7 +25,6 @@ from splat_ls.syntax.nodes import (
     TemplateFor,
     Traversal,
     Tuple,
-    Variable,
 )
 from splat_ls.value.type import SCALARS, UNKNOWN_TYPE, Kind, Type
 from splat_ls.value.value import Nullness, Value
@@ -104,9 +100,8 @@ def _effects(context: Context, change: TypeChange) -> _Effects:
         case Traversal():
             yield from _after_steps([parent], change)
         case For() | TemplateFor() as loop if node is loop.source:
-            for use in _uses(context.module, [context.placed], loop.value_name):
-                if node.end <= use.node.start < loop.end:
-                    yield use, change.nested(-1)
+            for use in variable_uses(parent, loop.value_name):
+                yield use, change.nested(-1)
         case For(body=body, grouping=grouping) if node is body:
             yield parent, change.nested(2 if grouping else 1)
         case Tuple():
@@ -216,18 +211,16 @@ def _attribute_effects(context: Context, change: TypeChange) -> _Effects:
     """
     module = context.module
     name = context.placed.attribute.name
-    blocks = context.placed.blocks
-    block = blocks[-1]
+    block = context.placed.blocks[-1]
     match block.type, block.labels, name:
         case "locals", _, _:
             yield from _after_steps(readers(module, f"local.{name}"), change.nested(1))
         case _, _, "for_each":
-            iterator = iterator_name(block) if block.type == "dynamic" else "each"
-            for use in _uses(module, attributes_in(block, blocks[:-1]), iterator):
+            for use in iterator_uses(context):
                 yield use, change
-        case "module", (label,), _ if child := module.child(label):
+        case "module", _, _:
             if not expectation(module, context.placed).type.is_exact:  # A declared type converts both alike.
-                yield from _after_steps(readers(child, f"var.{name}"), change.nested(1))
+                yield from _after_steps(readers_in_child(context.attribute), change.nested(1))
         case "resource", ("terraform_data", _), "triggers_replace":
             yield "`triggers_replace`"  # Another type replaces the resource.
         case "resource", ("terraform_data", label), "input":
@@ -248,13 +241,6 @@ def _after_steps(traversals: Iterable[Context], change: TypeChange) -> _Effects:
         if any(not splat.site.each_steps and not splat.source_value.is_sequence for splat in found):
             remaining = remaining.nested(1)  # `object[*]` wraps its source in a list.
         yield context, remaining
-
-
-def _uses(module: Module, attributes: Iterable[PlacedAttribute], name: str) -> Iterator[Context]:
-    for placed in attributes:
-        for use in contexts(module, placed):
-            if isinstance(use.node, Variable) and use.node.name == name:
-                yield use
 
 
 def _affects_equality(change: TypeChange, other: Value) -> bool:

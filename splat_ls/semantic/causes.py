@@ -22,7 +22,7 @@ from splat_ls.semantic.instance_keys import has_at_most_one
 from splat_ls.semantic.key_problems import key_problem
 from splat_ls.semantic.map_splats import MapUse, map_use
 from splat_ls.semantic.messages import as_code
-from splat_ls.semantic.readers import affected_attributes, direct_uses
+from splat_ls.semantic.readers import affected_attributes, direct_uses, variable_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
@@ -40,7 +40,6 @@ from splat_ls.syntax.nodes import (
     TemplateFor,
     Traversal,
     Tuple,
-    Variable,
     mentions,
 )
 from splat_ls.text.span import Span, TextEdit, apply_edits
@@ -171,9 +170,8 @@ def _swapped_variables(source: Context) -> Cause | None:
     whole = source.outer.parent
     if not any(_takes_key_for_element(site, loop, loop.key_name) for site in error_sites(source.attribute)):
         return None
-    for variable, use in source.attribute.nodes(Variable):
-        if variable.name == loop.value_name and whole.contains(use) and isinstance(use.consumer, Traversal):
-            return None  # `name.port` shows that the author knows which one is the element.
+    if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
+        return None  # `name.port` shows that the author knows which one is the element.
     message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
     return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
 

@@ -11,7 +11,7 @@ from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context, splats
 from splat_ls.semantic.definitions import argument_context, through_locals
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers_in_child
 from splat_ls.semantic.references import exact_address
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.text import before_splat, one_line
@@ -176,9 +176,8 @@ def _takes_position(use: Context, start: Context) -> bool:
             return True  # `format("%s to %s", ids...)`
         case Call(name=name):
             return name in _BY_POSITION
-        case None if child := use.attribute.child:
-            inner = readers(child, use.attribute.child_variable)
-            return any(_is_indexed(reader) or is_used_by_position(reader) for reader in inner)
+        case None:
+            return any(_is_indexed(reader) or is_used_by_position(reader) for reader in readers_in_child(use.attribute))
     return isinstance(use.consumer, Traversal)
 
 

@@ -6,11 +6,11 @@ from enum import Enum
 
 from splat_ls.semantic.context import AttributeContext, Context, Splat
 from splat_ls.semantic.idioms import is_idiom
-from splat_ls.semantic.readers import iterating_attributes
+from splat_ls.semantic.readers import iterating_attributes, variable_uses
 from splat_ls.semantic.references import number_of
 from splat_ls.semantic.type_errors import type_errors
 from splat_ls.splat.site import Role
-from splat_ls.syntax.nodes import AttributeStep, Call, IndexStep, Traversal, Variable
+from splat_ls.syntax.nodes import AttributeStep, Call, IndexStep, Traversal
 
 
 class MapUse(Enum):
@@ -52,8 +52,7 @@ def _is_unwrapped(context: Context) -> bool:
     """Returns whether the consumer of `map[*]` takes the map out of the list, and uses it as a map."""
     if loop := context.consuming_loop:
         # `[for all in x[*] : keys(all)]`
-        variables = context.attribute.nodes(Variable)
-        uses = [use for node, use in variables if node.name == loop.value_name and loop in use.parents]
+        uses = variable_uses(context.outer.parent, loop.value_name)
         return any(_is_used_as_map(use) for use in uses)
 
     match context.consumer:

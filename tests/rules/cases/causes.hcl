@@ -190,3 +190,8 @@ resource "other_thing" "this" {
 #> manual: Use `each.value.name`
   }
 }
+
+### An inner loop with the same variable says nothing about the outer one.
+locals { a = [for site, name in var.sites : [site.name, [for name in var.hosts : name.port]]] }
+#>                                           ^^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
+#> unsafe: Use `[for name, site in var.sites : [site.name, [for name in var.hosts : name.port]]]`
