@@ -14,7 +14,8 @@ from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import replace_node
 from splat_ls.fixes.type_change import TypeChange, find_observer
-from splat_ls.semantic.context import Context, Splat, splats
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.site import Role, SplatSite, splat_sites

@@ -10,10 +10,11 @@ from splat_ls.fixes.one_element import first_element, likely_element, own_elemen
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.fixes.splat import index_first
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
-from splat_ls.semantic.instance_keys import has_at_most_one, is_nested_block
+from splat_ls.semantic.error_site import ErrorSite
+from splat_ls.semantic.instance_keys import is_nested_block
 from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
-from splat_ls.semantic.type_errors import ErrorSite
+from splat_ls.semantic.switches import has_at_most_one
 from splat_ls.semantic.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name

@@ -14,8 +14,9 @@ from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import iterator_uses, readers, readers_in_child, variable_uses
+from splat_ls.semantic.splats import splats
 from splat_ls.syntax.nodes import (
     Binary,
     Call,

@@ -6,9 +6,10 @@ from typing import Final
 
 from splat_ls.ide.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.wording import elements, public_length
-from splat_ls.semantic.context import Context, plain_splat, splats
-from splat_ls.semantic.instance_keys import has_at_most_one
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.messages import as_code
+from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.semantic.switches import has_at_most_one
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
 from splat_ls.value.type import Kind

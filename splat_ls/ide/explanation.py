@@ -9,7 +9,8 @@ from splat_ls.ide.loop_sentence import loop_sentence
 from splat_ls.ide.mistake import find_caveat, find_mistake
 from splat_ls.ide.shape import Shape, is_untyped, shape_of
 from splat_ls.ide.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
-from splat_ls.semantic.context import Context, Splat, splats
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for
 from splat_ls.splat.site import Role
 from splat_ls.splat.to_for import to_for

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from splat_ls.semantic.context import Context, Splat, splats
-from splat_ls.semantic.instance_keys import has_same_count, is_switch
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.instance_keys import has_same_count
 from splat_ls.semantic.references import number_of, whole_block
+from splat_ls.semantic.splats import Splat, splats
+from splat_ls.semantic.switches import is_switch
 from splat_ls.splat.site import never_fails
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import (

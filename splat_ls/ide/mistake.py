@@ -13,10 +13,11 @@ from splat_ls.lint.checker import check_attribute
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
-from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.error_site import ErrorSite
 from splat_ls.semantic.messages import as_clause, as_code, describe
 from splat_ls.semantic.null_defaults import may_splat_null
-from splat_ls.semantic.type_errors import ErrorSite
+from splat_ls.semantic.splats import splats
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for

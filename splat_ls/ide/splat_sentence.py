@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.ide.wording import capitalized, elements, of_path, ordinal
-from splat_ls.semantic.context import Splat
 from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.references import number_of, whole_block
+from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import FullSplatStep, Keyword, LegacySplatStep
 from splat_ls.value.shown import Detail, may_show

@@ -8,9 +8,9 @@ from typing import Final
 
 from splat_ls.ide.shape import type_of
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.instance_keys import is_switch
 from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.references import whole_block
+from splat_ls.semantic.switches import is_switch
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, Traversal, Variable, unwrap
 from splat_ls.text.markup import code_span

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context, plain_splat
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
+from splat_ls.semantic.error_site import error_sites
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
-from splat_ls.semantic.type_errors import error_sites, is_declared
+from splat_ls.semantic.splats import plain_splat
+from splat_ls.semantic.type_errors import is_declared
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,

@@ -9,10 +9,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.lint.rule import Violation
-from splat_ls.semantic.context import Context, Splat
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
+from splat_ls.semantic.error_site import ErrorSite
 from splat_ls.semantic.references import block_reference
-from splat_ls.semantic.type_errors import ErrorSite
+from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import has_splat
 

@@ -6,10 +6,11 @@ from typing import Final
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context, plain_splat, splats
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import direct_uses
 from splat_ls.semantic.references import exact_address
-from splat_ls.semantic.type_errors import type_errors
+from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.semantic.type_errors import is_repaired_by, type_errors
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, Template, Traversal, Tuple, is_scalar
 from splat_ls.value.failure import FailureKind
@@ -61,7 +62,7 @@ def _causes_error(brackets: Context) -> bool:
                 return True
         elif failure.operand is brackets.outer.node and failure.expected and failure.expected.member(0).kind in SCALARS:
             return True  # `join(",", [x[*].id])`
-        elif brackets.node not in site.context.parents and site.is_repaired_by(brackets, f"flatten({brackets.text})"):
+        elif brackets.node not in site.context.parents and is_repaired_by(site, brackets, f"flatten({brackets.text})"):
             return True  # `[for id in [x[*].id] : upper(id)]`
     return False
 

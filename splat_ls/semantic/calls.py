@@ -12,9 +12,9 @@ from splat_ls.module.module import Module
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.semantic.defaults import missing_instance, reads_optional
+from splat_ls.semantic.error_site import ErrorSite, error_sites
 from splat_ls.semantic.messages import describe
 from splat_ls.semantic.readers import dependents
-from splat_ls.semantic.type_errors import ErrorSite, error_sites
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal
 from splat_ls.value.failure import Failure, FailureKind

@@ -15,17 +15,19 @@ from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
 from splat_ls.semantic.brackets import list_items, nests_by_mistake
-from splat_ls.semantic.context import AttributeContext, Context, plain_splat, splats
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.defaults import default_errors
 from splat_ls.semantic.definitions import binding_iteration, upstream
-from splat_ls.semantic.instance_keys import has_at_most_one
+from splat_ls.semantic.error_site import ErrorKind, ErrorSite, error_sites
 from splat_ls.semantic.key_problems import key_problem
 from splat_ls.semantic.map_splats import MapUse, map_use
 from splat_ls.semantic.messages import as_code
 from splat_ls.semantic.readers import affected_attributes, direct_uses, variable_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
-from splat_ls.semantic.type_errors import ErrorKind, ErrorSite, error_sites, type_errors, would_parse_strings
+from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.semantic.switches import has_at_most_one
+from splat_ls.semantic.type_errors import is_repaired_by, type_errors, would_parse_strings
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import tokens_with_trivia
@@ -77,7 +79,7 @@ def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
     `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
     """
     for part in upstream(attribute.context_of(site.context.node)):
-        if (mistake := _reported_mistake(part)) and site.is_repaired_by(part, mistake.repair):
+        if (mistake := _reported_mistake(part)) and is_repaired_by(site, part, mistake.repair):
             return mistake
     return _in_called_module(site) or next(possible_causes(site), None)
 
@@ -96,7 +98,7 @@ def possible_causes(site: ErrorSite) -> Iterator[Cause]:
         detectors.append(_placeholder)
     for detect in detectors:
         for suspect in filter(None, map(detect, parts)):
-            if site.is_repaired_by(suspect.context, suspect.repair):
+            if is_repaired_by(site, suspect.context, suspect.repair):
                 yield suspect
 
 

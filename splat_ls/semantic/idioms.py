@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from splat_ls.semantic.context import Context, Splat
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import Splat
 from splat_ls.syntax.nodes import Call, literal_text
 
 _LIST_FUNCTIONS: Final = frozenset(

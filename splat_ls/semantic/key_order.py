@@ -9,10 +9,11 @@ from splat_ls.functions.sequences import ARRAYS
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import Context, splats
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers_in_child
 from splat_ls.semantic.references import exact_address
+from splat_ls.semantic.splats import splats
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.text import before_splat, one_line
 from splat_ls.syntax.nodes import (

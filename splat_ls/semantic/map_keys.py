@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from splat_ls.evaluate.evaluate import apply_steps
+from splat_ls.semantic.error_site import ErrorSite
 from splat_ls.semantic.references import prefix
 from splat_ls.semantic.single_objects import is_one_object
-from splat_ls.semantic.type_errors import ErrorSite, is_declared
+from splat_ls.semantic.type_errors import is_declared
 from splat_ls.semantic.typos import attribute_names
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, has_splat

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from enum import Enum
 
-from splat_ls.semantic.context import AttributeContext, Context, Splat
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.idioms import is_idiom
 from splat_ls.semantic.readers import iterating_attributes, variable_uses
 from splat_ls.semantic.references import number_of
-from splat_ls.semantic.type_errors import type_errors
+from splat_ls.semantic.splats import Splat
+from splat_ls.semantic.type_errors import is_repaired_by, type_errors
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, Call, IndexStep, Traversal
 
@@ -43,7 +44,7 @@ def _breaks_content(splat: Splat) -> bool:
         return False
     for placed in iterating_attributes(context.placed):
         sites = type_errors(AttributeContext(context.module, placed))
-        if any(site.is_repaired_by(context, splat.source_code) for site in sites):
+        if any(is_repaired_by(site, context, splat.source_code) for site in sites):
             return True
     return False
 

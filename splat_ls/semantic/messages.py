@@ -8,9 +8,9 @@ from typing import Final
 
 from splat_ls.functions.signatures import signature
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.error_site import ErrorKind, ErrorSite
 from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.single_objects import is_assigned_block
-from splat_ls.semantic.type_errors import ErrorKind, ErrorSite
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps, one_line
 from splat_ls.syntax.nodes import (

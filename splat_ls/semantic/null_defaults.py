@@ -6,11 +6,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from splat_ls.module.declaration import tfvars_address
-from splat_ls.semantic.context import AttributeContext, Context, Splat
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.defaults import default_errors
+from splat_ls.semantic.error_site import ErrorSite, failures_at
 from splat_ls.semantic.readers import dependents
 from splat_ls.semantic.references import canonical, local_of, resolved_path
-from splat_ls.semantic.type_errors import ErrorSite, failures_at
+from splat_ls.semantic.splats import Splat, evaluated_splats
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, walk
 from splat_ls.value.value import Nullness, Tristate
 
@@ -72,7 +73,7 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
 
 
 def _null_uses(attribute: AttributeContext) -> Iterator[NullUse]:
-    for splat in attribute.splats:
+    for splat in evaluated_splats(attribute):
         if may_splat_null(splat) and splat.context.guard.reach is not Tristate.NO:
             yield NullUse(splat.context, splat.site.source)
     for site in default_errors(attribute):

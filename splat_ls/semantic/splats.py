@@ -1,0 +1,98 @@
+"""Each splat of a traversal in its context."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property
+
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites
+from splat_ls.splat.text import equivalent_steps, one_line
+from splat_ls.syntax.nodes import IndexStep, Step, Traversal
+from splat_ls.text.span import Span
+from splat_ls.value.value import Nullness, Value
+
+
+@dataclass(frozen=True)
+class Splat:
+    """One splat in its context, whose node is the whole traversal."""
+
+    context: Context
+    site: SplatSite
+
+    @cached_property
+    def source_value(self) -> Value:
+        """The value left of the star; for a splat in a splat, that of any element."""
+        if not self.site.outer and (inferred := self.context.attribute.inference.value_of(self.star)):
+            return inferred
+        return self.site.source_value(self.context.scope)
+
+    @property
+    def star(self) -> Step:
+        return self.site.traversal.steps[self.site.marker]
+
+    @property
+    def each_code(self) -> str:
+        """The steps that are applied to each element, in today's syntax."""
+        return self.steps_code(self.site.marker + 1, self.site.each_end)
+
+    def steps_code(self, start: int, end: int | None = None) -> str:
+        """Returns a range of the traversal's steps, in today's syntax."""
+        return equivalent_steps(self.site.traversal, self.context.source_text, start, end)
+
+    @property
+    def ends_in_untyped_index(self) -> bool:
+        """Whether it's like `x[*].id[0]`, where nothing tells if `id` can be indexed."""
+        steps = self.site.each_steps
+        return bool(steps) and isinstance(steps[-1], IndexStep) and not self.context.value().each.type.kinds
+
+    @cached_property
+    def role(self) -> Role:
+        return role_of(self.source_value, self.site.each_steps)
+
+    @property
+    def always_wraps(self) -> bool:
+        """Whether the source is a single value that's never null, like a resource without `count`."""
+        return self.role is Role.SINGLE and self.source_value.null is Nullness.NEVER
+
+    @property
+    def source_code(self) -> str:
+        """The code left of the star, as written."""
+        node = self.site.traversal
+        return self.context.source_text[node.start : node.steps[self.site.marker].start]
+
+    @property
+    def source_text(self) -> str:
+        """The code left of the star, on one line."""
+        return one_line(self.source_code)
+
+    @property
+    def span(self) -> Span:
+        """The span to underline: the splat with its source, or just the star if these are on several lines."""
+        start = self.site.traversal.start
+        end = self.site.traversal.steps[self.site.each_end - 1].end
+        if "\n" in self.context.source_text[start:end]:
+            return self.context.span(self.star)
+        return Span(start, end).shifted(self.context.placed.start)
+
+
+def splats(context: Context) -> tuple[Splat, ...]:
+    """Returns the splats of a traversal, none for any other node."""
+    if not isinstance(context.node, Traversal):
+        return ()
+    return tuple(Splat(context, site) for site in splat_sites(context.node))
+
+
+def plain_splat(context: Context) -> Splat | None:
+    """Returns the splat whose result a node is: that of `x[*].id`, but not that of `x.*.id[0]`."""
+    found = splats(context)
+    if found and not found[0].site.rest:
+        return found[0]
+    return None
+
+
+def evaluated_splats(attribute: AttributeContext) -> list[Splat]:
+    """Returns the splats of an attribute. Those in `depends_on` and the like aren't evaluated."""
+    if attribute.takes_addresses:
+        return []
+    return [splat for _, context in attribute.nodes(Traversal) for splat in splats(context)]

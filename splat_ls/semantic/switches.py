@@ -1,0 +1,110 @@
+"""Recognizes a switch, which is a block with one instance or none, and the code that only runs if it's on."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import canonical, definition, whole_block
+from splat_ls.semantic.splats import Splat
+from splat_ls.splat.site import Role
+from splat_ls.syntax.nodes import (
+    AttributeStep,
+    Binary,
+    Call,
+    Conditional,
+    Expression,
+    Keyword,
+    Number,
+    Traversal,
+    Tuple,
+    Unary,
+    Variable,
+)
+
+_MAX_STEPS: Final = 10
+"""How many operators and locals in a row are followed. Locals can form a cycle."""
+
+
+def is_switch(module: Module, block: Declaration) -> bool:
+    """Returns whether a block has one instance or none."""
+    if block.repetition is Repetition.COUNT:
+        return is_0_or_1(module, block.expression("count"))
+    return block.repetition is Repetition.ENABLED
+
+
+def has_at_most_one(splat: Splat) -> bool:
+    """Returns whether a splat is of a single value, or of a block that has one instance or none."""
+    if splat.role is Role.SINGLE:
+        return True
+    block = whole_block(splat.context, splat.site.source)
+    return block is not None and is_switch(splat.context.module, block)
+
+
+def is_on(context: Context, block: Declaration) -> bool:
+    """Returns whether the code only runs if a block has its one instance: `var.on ? x[0].id : null`."""
+    module = context.module
+    if not is_switch(module, block):
+        return False
+    known = set()
+    for guard in context.guard:
+        known |= _implied(module, guard.condition, truth=guard.truth)
+    return _implied(module, block.expression(block.repetition.value), truth=True) <= known
+
+
+def is_0_or_1(module: Module, count: Expression | None, steps: int = _MAX_STEPS) -> bool:
+    """Returns whether a `count` is like `var.on ? 1 : 0`."""
+    match definition(module, count):
+        case Number(text="0" | "1"):
+            return True
+        case Conditional(yes=yes, no=no) if steps:
+            return is_0_or_1(module, yes, steps - 1) and is_0_or_1(module, no, steps - 1)
+        case Traversal(source=Variable(name="var"), steps=(AttributeStep(name=name),)):
+            variable = module.declaration(f"var.{name}")
+            return variable is not None and _is_flag(variable)
+    return False
+
+
+def _is_flag(variable: Declaration) -> bool:
+    """Returns whether a variable can only switch a block on or off. A default of 0 or 1 doesn't say that."""
+    match variable.expression("type"), variable.expression("default"):
+        case (Variable(name="bool"), _) | (_, Keyword(name="true" | "false")):
+            return True  # Terraform 0.11 took `count = "${var.enabled}"`.
+    return _allows_0_1(variable)
+
+
+def _allows_0_1(variable: Declaration) -> bool:
+    """Returns whether a validation says `contains([0, 1], …)`."""
+    for validation in variable.block.blocks:
+        match validation.expression("condition"):
+            case Call(name="contains", arguments=(Tuple(items=items), _)):
+                return all(isinstance(item, Number) and item.text in ("0", "1") for item in items)
+    return False
+
+
+def _implied(module: Module, condition: Expression | None, truth: bool, steps: int = _MAX_STEPS) -> set[object]:
+    """Returns the facts that follow if a condition is `truth`. A `count` is true unless it's 0."""
+    node = definition(module, condition)
+    if steps == 0:
+        return {(canonical(module, node), truth)}  # A cycle, such as `on = !local.on`.
+    implied = partial(_implied, module, steps=steps - 1)
+    match node, truth:
+        case Binary(operator="&&", left=left, right=right), True:
+            return implied(left, truth) | implied(right, truth)
+        case Binary(operator="||", left=left, right=right), False:
+            return implied(left, truth) | implied(right, truth)
+        case Unary(operator="!", operand=operand), _:
+            return implied(operand, not truth)
+        case Binary(operator="!=") as comparison, _:
+            return implied(replace(comparison, operator="=="), not truth)
+        case Conditional(condition=inner, yes=count, no=Number(text="0")), True:
+            return implied(inner, truth=True) | implied(count, truth=True)
+        case Conditional(condition=inner, yes=Number(text="0"), no=count), True:
+            return implied(inner, truth=False) | implied(count, truth=True)
+        case Number(text="1"), True:
+            return set()
+    return {(canonical(module, node), truth)}
