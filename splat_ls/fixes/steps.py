@@ -1,4 +1,4 @@
-"""Fixes for a step that fails: an attribute that isn't there, or an index of a set."""
+"""Fixes for a step that fails: an attribute that isn't there, or an index that doesn't apply."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.semantic.switches import has_at_most_one
 from splat_ls.semantic.typos import attribute_names, is_other_short_word, similar_attribute
+from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For
@@ -128,3 +129,20 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         path = site.splat.steps_code(site.splat.site.marker + 1, at)
         yield manual(replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]"))
     yield guess(replace_node(context, code + for_all), "all elements")
+
+
+def splat_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+    """Yields the fixes for `x[*].id[0]`, where the index is meant for the list."""
+    splat = site.splat
+    assert splat
+    _, at = site.position
+    source = splat.source_code
+    before = splat.steps_code(splat.site.marker + 1, at)
+    after = splat.steps_code(at + 1)
+    if splat.always_wraps:
+        yield replace_node(site.context, source + before + after)  # `aws_vpc.main[*].id[0]`
+    if splat.role is Role.LIST and Kind.SET not in splat.source_value.type.kinds:
+        yield index_first(splat, at)
+    yield replace_node(site.context, f"({source}[*]{before}){splat.steps_code(at)}")
+    if has_at_most_one(splat):
+        yield replace_node(site.context, f"one({source}[*]{before}{after})")

@@ -10,7 +10,7 @@ from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import through_locals, upstream
 from splat_ls.semantic.key_order import key_list, key_source
-from splat_ls.semantic.references import BlockReference, exact_address, number_of
+from splat_ls.semantic.references import BlockReference, exact_address, leading_address, number_of
 from splat_ls.semantic.typos import attribute_names
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.items import attributes_in
@@ -62,6 +62,17 @@ def key_problem(reference: BlockReference) -> KeyProblem | None:
             if _is_validated(reference) or reference.is_numeric:
                 return KeyProblem(f"is a single {block.noun}, so it takes no index", is_static=_is_validated(reference))
     return None
+
+
+def is_unbound(context: Context) -> bool:
+    """Returns whether a node is `count.index` without `count`, or `each.key` or `each.value` without `for_each`."""
+    address = leading_address(context.node)
+    if address not in ("count.index", "each.key", "each.value") or context.attribute.takes_addresses:
+        return False
+    owner = context.attribute.owner
+    if owner is None or owner.repetition is Repetition.UNKNOWN:
+        return False  # Another file may declare the block with `count`.
+    return address.partition(".")[0] not in context.scope.bound
 
 
 def _is_validated(reference: BlockReference) -> bool:

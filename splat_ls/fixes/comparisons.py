@@ -1,0 +1,45 @@
+"""Fixes for a comparison whose operands are never equal."""
+
+from __future__ import annotations
+
+from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.replace import replace_node, with_replaced
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import plain_splat
+from splat_ls.syntax.nodes import unwrap
+from splat_ls.value.value import Nullness
+
+
+def element_test(many: Context, operator: str, single: Context) -> Fix | None:
+    """Returns the fix for `var.hosts[*].name == "web"`."""
+    if single.value().data == "":  # That's meant as a test for emptiness.
+        code = f"length({many.text}) {operator} 0"
+    elif operator == "==":
+        code = f"contains({many.text}, {single.text})"
+    else:
+        code = f"!contains({many.text}, {single.text})"
+    return replace_node(many.parent, code)
+
+
+def with_same_types(list_side: Context, operator: str, tuple_side: Context) -> Fix | None:
+    """Returns the fix that compares two lists or two lengths, None if the elements have different types too."""
+    if tuple_side.value().length == 0:
+        # `tolist([])` has no element type, so it isn't equal to an empty list of strings.
+        return replace_node(list_side.parent, f"{_length(list_side)} {operator} 0")
+    element = list_side.value().type.element
+    items = tuple_side.value().type.items or ()
+    if element and element.is_exact and any(item != element for item in items):
+        return None  # `var.ports == ["80"]`
+    comparison = tuple_side.parent
+    return replace_node(comparison, with_replaced(comparison, {tuple_side.span(): f"tolist({tuple_side.text})"}))
+
+
+def _length(list_side: Context) -> str:
+    """Returns the code for the length of a list, which is 0 for a null default."""
+    code = list_side.text
+    if splat := plain_splat(list_side):
+        # `var.disks[*].name` is as long as `var.disks`.
+        code = list_side.placed.text_of(unwrap(splat.site.source))
+    if list_side.value().null is Nullness.DEFAULT:
+        code = f"coalesce({code}, [])"
+    return f"length({code})"
