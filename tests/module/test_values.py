@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.semantic.references import definition
-from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.value import Nullness, Tristate, Value
 from tests.module.support import module_of
 
@@ -183,12 +181,6 @@ def test_modules_that_can_not_be_read(source: str) -> None:
 def test_the_declaration_that_decides_is_the_origin(expression: str, origin: str) -> None:
     text = VARIABLES + "locals {\n  list = var.list\n  pair = { a = var.list, b = 1 }\n}\n"
     assert evaluated(text, expression).origin == origin
-
-
-def test_the_definition_of_a_local_value() -> None:
-    module = module_of("locals {\n  a = (local.b)\n  b = [1]\n  c = local.c\n  d = local.gone\n}\n")
-    definitions = [definition(module, parse_expression(f"local.{name}")) for name in "abcd"]
-    assert [type(each).__name__ for each in definitions] == ["Tuple", "Tuple", "NoneType", "NoneType"]
 
 
 def test_cycles_are_unknown_whoever_asks_first() -> None:

@@ -53,3 +53,72 @@ locals { a = terraform_data.few[0].id }
 
 locals { a = upper(concat()) }
 #>                 ^^^^^^^^ error type-mismatch: `concat` fails for this value
+
+### Locals that refer to themselves
+locals {
+  on = try(var.on, !local.on)
+  a  = local.on ? var.null_list[*].name : []
+#>                ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+}
+
+locals { n = try(1, var.on ? local.n : 0) }
+resource "terraform_data" "few" { count = local.n }
+locals { a = upper(terraform_data.few[*].id) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `terraform_data.few[0].id`
+#> unsafe: Use `[for o in terraform_data.few : upper(o.id)]`
+
+locals { pool = local.pool.inner }
+resource "terraform_data" "this" {
+  count = length(local.pool.hosts)
+  input = upper(var.hosts[*].name)
+#>              ^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in var.hosts : upper(o.name)]`
+}
+
+locals {
+  a = concat(terraform_data.named[*].id, local.b)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> unsafe: Use `[for o in terraform_data.named : o.id]`
+  b = try([], local.a)
+}
+
+### Undeclared locals are only equal if their names are
+resource "terraform_data" "few" { count = local.first ? 1 : 0 }
+locals {
+  a = local.first ? terraform_data.few.id : null
+#>                  ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.few[0].id`
+#> unsafe: Use `one(terraform_data.few[*].id)`
+#> unsafe: Use `terraform_data.few[*].id`
+  b = local.second ? terraform_data.few.id : null
+#>                   ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `one(terraform_data.few[*].id)`
+#> unsafe: Use `terraform_data.few[*].id`
+#> guess: Use `terraform_data.few[0].id` (only the first)
+}
+
+### Too many arguments
+locals { a = upper(terraform_data.off[0].id, 1) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one(terraform_data.off[*].id)`
+
+### An index that isn't a whole number
+locals { a = [terraform_data.three[1.5].id, terraform_data.three[-1.5].id] }
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.three` has no `[1.5]`
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.three` has no `[-1.5]`
+
+### A loop variable that's named like a type of block
+locals { a = [for module in var.teams[*].users : module[*]] }
+
+### A list in `for_each` has no keys to share
+resource "terraform_data" "this" {
+  for_each = [for port in [80] : { port = port }]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ for i, port in [80] : i => { port = port } }`
+  input    = upper(terraform_data.site.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> guess: Use `terraform_data.site[each.key].id` (if the keys match)
+}
