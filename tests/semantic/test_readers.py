@@ -17,6 +17,8 @@ def affected(text, passes_on=lambda _: True):
     [
         ("locals {\na = 1\nb = local.a\nc = [local.a, local.b]\nd = var.a\n}", ["b", "c"]),
         ("locals {\nfor_each = 1\nb = 2\n}", []),
+        ("locals {\na = local.b\nb = local.a\n}", ["b"]),
+        ('locals { a = {} }\nresource "x" "a" {\nfor_each = local.a\nname = each.key\n}', ["for_each", "name"]),
         ('resource "x" "a" {\nfor_each = {}\nname = each.key\n}\nlocals { b = x.a }', ["name", "b"]),
         ('resource "x" "a" {\nsize = 1\nname = "a"\n}\nlocals { b = x.a }', []),
         ('resource "terraform_data" "a" { input = 1 }\nlocals { b = terraform_data.a }', ["b"]),

@@ -376,3 +376,176 @@ locals { a = [for name in var.names : [for key, site in var.sites : terraform_da
 #> unsafe: Use `terraform_data.site[key].id`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 #> manual: Use `values(terraform_data.site)[*].id`
+
+### A doubt about one mistake doesn't affect the one next to it
+locals {
+  disk = { size = 1 }
+  a    = [try(local.disk.sise, 10), var.host.nmae]
+#>            ^^^^^^^^^^^^^^^ warning unknown-attribute: `local.disk` has no `sise` (the fallback always wins)
+#> manual: Use `local.disk.size`
+#>                                  ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`
+}
+
+locals { a = [var.host.nmae, other_thing.two[*].ips[0]] }
+#>            ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`
+
+### The author wrote the list, or the fix gives one value
+locals { a = format("%v", var.hosts[*].nmae) }
+#>                        ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
+#> unsafe: Use `var.hosts[*].name`
+
+resource "other_thing" "this" {
+  for_each = toset(["eu", "us"])
+  parent   = other_thing.keyed[*].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(other_thing.keyed)[*].id`
+#> manual: Use `[for o in other_thing.keyed : o.id]`
+#> manual: Use `{ for k, o in other_thing.keyed : k => o.id }` (keeps the keys)
+#> unsafe: Use `other_thing.keyed[each.key].id`
+}
+
+locals { a = { ids = terraform_data.site[*].id } }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+### `try` passes the list to an argument that seems to take one value
+resource "other_thing" "this" { password = try(terraform_data.site[*].id, null) }
+#>                                             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+### No key is missing, though the fix is in a loop and gives a collection
+resource "aws_instance" "site" { for_each = var.sites }
+resource "aws_instance" "this" {
+  for_each        = var.sites
+  tags            = aws_instance.site.tags
+#>                  ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.site` uses `for_each`, so it needs a key
+#> unsafe: Use `aws_instance.site[each.key].tags`
+  security_groups = [aws_instance.site[each.key].security_groups, "a"]
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `flatten([aws_instance.site[each.key].security_groups, "a"])`
+}
+
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+locals { a = [for name in var.names : aws_instance.maybe.tags] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.maybe` uses `count`, so it needs an index
+#> unsafe: Use `one(aws_instance.maybe[*].tags)`
+#> unsafe: Use `aws_instance.maybe[*].tags`
+#> guess: Use `aws_instance.maybe[0].tags` (only the first)
+
+### In a loop, a key may be missing unless the use clearly takes a list
+locals { a = [for name in var.names : keys(terraform_data.site.id)] }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+resource "aws_instance" "this" {
+  count           = 2
+  security_groups = var.on ? terraform_data.site.id : []
+#>                           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `values(terraform_data.site)[*].id`
+}
+
+### The author has chosen the outer loop's key
+locals { a = [for key, site in var.sites : [for ip in site.ips : terraform_data.site[key].inptu]] }
+#>                                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `terraform_data.site[key]` has no `inptu`
+#> unsafe: Use `terraform_data.site[key].input`
+
+### A reader that can't be checked gets the shape that was written, or another one
+locals { a = jsonencode([for site, name in var.sites : site.name]) }
+#>                                                     ^^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
+#> unsafe: Use `[for name, site in var.sites : site.name]`
+
+resource "other_thing" "this" { zones = ["${var.names}"] }
+#>                                      ^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `var.names` (without the brackets)
+
+resource "other_thing" "this" { ids = terraform_data.named.id }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+
+### A loop over the fix checks it, whatever becomes of the loop's result
+resource "other_thing" "this" { ids = [for id in terraform_data.three.id : id] }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[*].id`
+
+### A switch that's off would give a resource null
+resource "aws_instance" "this" { ami = terraform_data.off[*].id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+#> manual: Use `one(terraform_data.off[*].id)`
+
+### Counting a block's instances doesn't sort them
+locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `flatten([for team in var.teams : [length(terraform_data.site)]])`
+#> unsafe: Use `[for o in element([for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]`
+
+### `length` would count something else after `flatten`
+locals {
+  users = [for team in var.teams : team.users]
+  a     = join(",", slice(tolist(local.users), 0, length(local.users)))
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(slice(tolist(local.users), 0, length(local.users)))`
+}
+
+### The only reader fails, though further out
+locals {
+  users = [for team in var.teams : team.users]
+  a     = join(",", setunion(toset(local.users), []))
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a set of lists
+#> unsafe: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(setunion(toset(local.users), []))`
+}
+
+### A map that's an attribute has a known name
+variable "pool" { type = object({ tags = map(string) }) }
+locals { a = var.pool.tgas }
+#>           ^^^^^^^^^^^^^ error unknown-attribute: `var.pool` has no `tgas`
+#> unsafe: Use `var.pool.tags`
+
+### A fix that uncovers another fault is only offered once, and only if there's no other
+resource "terraform_data" "pool" {
+  for_each = var.sites
+  input    = { size = 1 }
+}
+locals { a = [for input in terraform_data.pool[*].input : input.sise] }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.pool` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.pool)[*].input`
+
+resource "terraform_data" "this" {
+  for_each = var.on ? terraform_data.site[*].id : null
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+}
+
+### A fix mustn't rely on a condition that may not hold
+locals { a = var.name != "" ? terraform_data.enabled[0].id : null }
+#>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#> unsafe: Use `one(terraform_data.enabled[*].id)`
+#> unsafe: Use `terraform_data.enabled.id`
+
+resource "terraform_data" "dark" {
+  lifecycle { enabled = var.off }
+}
+locals { a = var.name != "" ? terraform_data.dark[0].id : null }
+#>                            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.dark` is a single resource, so it takes no index
+#> unsafe: Use `one(terraform_data.dark[*].id)`
+
+### The items after the fix don't move it
+locals { a = [try(var.hosts.name, "none"), 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20] }
+#>                ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name` (the fallback always wins)
+#> manual: Use `var.hosts[*].name`
+#> guess: Use `var.hosts[0].name` (only the first)
+
+### A short list is checked whole, since an index may pick another item
+locals { a = upper([var.hosts[*].nmae, var.name][1]) }
+#>                  ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
+#> unsafe: Use `var.hosts[*].name`

@@ -74,3 +74,35 @@ resource "aws_instance" "this" {
 #> unsafe: Use `terraform_data.three[*].id` (without the brackets)
 #> alternative: Use `terraform_data.three[count.index].id`
 }
+
+### `try` passes the nested list on
+output "a" { value = try([terraform_data.three[*].id], []) }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `terraform_data.three[*].id` (without the brackets)
+
+### The brackets nest a list, whose elements are wrong too
+locals { a = join(",", [var.hosts]) }
+#>                     ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+
+### An interpolation in brackets isn't always a list
+locals { a = join(",", ["${var.host}"]) }
+#>                     ^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of objects
+
+### The fix keeps parentheses
+resource "aws_instance" "this" { security_groups = [(var.names)] }
+#>                                                 ^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `(var.names)` (without the brackets)
+
+### The block's own element may be meant
+resource "aws_instance" "this" {
+  count           = length(var.hosts)
+  security_groups = [var.hosts[*].name]
+#>                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+#> alternative: Use `var.hosts[count.index].name`
+}
+
+### No item has a star in the place of an index
+resource "aws_instance" "this" { security_groups = [aws_instance.web[0].security_groups, aws_instance.web[1].id] }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `flatten([aws_instance.web[0].security_groups, aws_instance.web[1].id])`

@@ -220,3 +220,65 @@ module "child" {
 #- child/main.tf
 variable "id" { type = string }
 output "id" { value = upper(var.id) }
+
+### The module allows for a failure
+module "child" {
+  source = "./child"
+  ids    = terraform_data.sorted[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.sorted)[*].id`
+#> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+output "id" { value = try(one(var.ids), "") }
+
+### A switch isn't followed into a module's own calls
+module "child" {
+  source = "./child"
+  on     = false
+}
+#- child/main.tf
+variable "on" { default = true }
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+module "inner" {
+  source = "./inner"
+  id     = one(terraform_data.this[*].id)
+}
+#- child/inner/main.tf
+variable "id" { default = "a" }
+output "id" { value = "id-${var.id}" }
+
+### The module passes the list on to a remote one
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "id" {}
+module "remote" {
+  source = "example/remote/any"
+  id     = var.id
+}
+
+### Of two failures in one attribute, the second is the argument's
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: can't insert a list into a string
+}
+#- child/main.tf
+variable "id" {}
+output "id" { value = "${[]}-${var.id}" }
+
+### An output that's null has no attributes
+module "child" {
+  source = "./child"
+  on     = false
+}
+locals { a = module.child.this.id }
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the arguments of the module: `module.child.this` is null
+#- child/main.tf
+variable "on" {}
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+output "this" { value = one(terraform_data.this[*]) }

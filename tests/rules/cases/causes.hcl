@@ -195,3 +195,144 @@ resource "other_thing" "this" {
 locals { a = [for site, name in var.sites : [site.name, [for name in var.hosts : name.port]]] }
 #>                                           ^^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
 #> unsafe: Use `[for name, site in var.sites : [site.name, [for name in var.hosts : name.port]]]`
+
+### A placeholder is only the cause if the block reads an attribute of it
+resource "other_thing" "this" {
+  dynamic "disk" {
+    for_each = var.on ? [1] : []
+    content { size = length(disk.value) }
+#>                          ^^^^^^^^^^ error type-mismatch: `length` takes a list or map or string, not a number
+#> guess: Use `[disk.value]` (a list of one)
+  }
+}
+
+resource "other_thing" "this" {
+  dynamic "disk" {
+    for_each = [for n in (var.on ? [1] : []) : n.size]
+#>                                             ^^^^^^ warning unknown-attribute: `n` is a number, so it has no `size`
+    content {}
+  }
+}
+
+import {
+  for_each = var.on ? [1] : []
+  to       = terraform_data.single
+  id       = each.value.id
+#>           ^^^^^^^^^^^^^ error unknown-attribute: `each.value` is a number, so it has no `id`
+}
+
+### Only `+` may be meant for lists, so the use of another operator's result is a second mistake
+locals { a = length(var.names * 2) }
+#>                  ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
+#>                  ^^^^^^^^^^^^^ error type-mismatch: `length` takes a list or map or string, not a number
+#> guess: Use `[var.names * 2]` (a list of one)
+
+### A wrong splat doesn't explain the argument next to it
+locals {
+  all = terraform_data.sorted[*]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.sorted)`
+#> unsafe: Use `[for o in terraform_data.sorted : o]`
+  a   = concat(local.all, "a")
+#>                        ^^^ error type-mismatch: `concat` takes lists, not a string
+#> unsafe: Use `["a"]`
+}
+
+### No `...` or `flatten` would help, so each use is reported
+locals {
+  users = coalesce(var.teams[*].users...)
+  a     = keys(local.users)
+#>             ^^^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+  b     = keys(local.users)
+#>             ^^^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+}
+
+locals {
+  names = concat(var.names)
+  a     = keys(local.names)
+#>             ^^^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+  b     = keys(local.names)
+#>             ^^^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+}
+
+locals {
+  nics = [for host in var.hosts : host.nics[0]]
+  a    = local.nics[0].mac
+#>       ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.nics[0]` has no `mac`
+  b    = local.nics[1].mac
+#>       ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.nics[1]` has no `mac`
+}
+
+locals { a = [for team in [{ users = var.names }] : [team.users.name, team.users.mail]] }
+#>                                                   ^^^^^^^^^^^^^^^ error missing-splat: `team.users` is a list, so it has no `name`
+#>                                                                    ^^^^^^^^^^^^^^^ error missing-splat: `team.users` is a list, so it has no `mail`
+
+### A block over lists in brackets
+resource "other_thing" "this" {
+  dynamic "user" {
+    for_each = [var.names]
+    content { name = upper(user.value) }
+#>                         ^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `var.names`
+#> manual: Use `[for o in user.value : upper(o)]`
+  }
+}
+
+resource "other_thing" "this" {
+  dynamic "user" {
+    for_each = [var.names, var.zones]
+    content { name = upper(user.value) }
+#>                         ^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `flatten([var.names, var.zones])`
+#> manual: Use `[for o in user.value : upper(o)]`
+  }
+}
+
+### Brackets around an object are right
+resource "other_thing" "this" {
+  dynamic "host" {
+    for_each = [var.host]
+    content { size = host.value.size }
+#>                   ^^^^^^^^^^^^^^^ error unknown-attribute: `host.value` has no `size`
+  }
+}
+
+### A map isn't one object
+locals { sizes = tomap({ size = 1 }) }
+resource "other_thing" "this" {
+  dynamic "disk" {
+    for_each = local.sizes
+    content { size = disk.value.size }
+#>                   ^^^^^^^^^^^^^^^ error unknown-attribute: `disk.value` is a number, so it has no `size`
+  }
+}
+
+locals { a = [for tag in var.tags : tag.name] }
+#>                                  ^^^^^^^^ warning unknown-attribute: `tag` is a string, so it has no `name`
+
+### A cause that only fails with the defaults stays a warning
+variable "groups" { default = [{ users = ["a"] }] }
+locals {
+  users = [for group in var.groups : group.users]
+  a     = join(",", local.users)
+#>                  ^^^^^^^^^^^ warning fails-by-default: Fails when `var.groups` is `[{ users = ["a"] }]`: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten([for group in var.groups : group.users])`
+  b     = join(";", local.users)
+}
+
+### A use in a block counts for the cause of its `for_each`
+locals { pairs = [for team in var.teams : [for user in team.users : { user = user }]] }
+resource "other_thing" "this" {
+  dynamic "member" {
+    for_each = local.pairs
+    content { name = member.value.user }
+#>                   ^^^^^^^^^^^^^^^^^ error missing-splat: `member.value` is a list, so it has no `user`
+#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
+#> manual: Use `flatten(local.pairs)`
+  }
+}
+
+### After a swap, a fix at the use would hide the cause
+locals { a = { for port, name in { web = [80] } : name[*] => port } }
+#>                                                ^^^^^^^ error type-mismatch: A key must be a string, not a list
+#> guess: Use `name[0]` (only the first)

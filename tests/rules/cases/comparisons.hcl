@@ -43,3 +43,20 @@ locals { a = index([for i in [1] : [for j in [1] : j]], "a") }
 locals { a = (var.on ? var.hosts : [])[*].name == [] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
 #> unsafe: Use `length(var.on ? var.hosts : []) == 0`
+
+### The list can be on either side
+locals { a = "web" == var.hosts[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+#> unsafe: Use `contains(var.hosts[*].name, "web")`
+
+### An empty string stands for no elements
+locals { a = var.hosts[*].name != "" }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+#> unsafe: Use `length(var.hosts[*].name) != 0`
+
+### An operand that fails doesn't hide the other one
+locals { a = var.host.prot + var.names }
+#>           ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `prot`
+#> unsafe: Use `var.host.port`
+#>                           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.host.prot, var.names)`

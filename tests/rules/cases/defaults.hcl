@@ -270,3 +270,92 @@ variable "users" {
 }
 locals { a = var.users["*"].name }
 #>           ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.users`: `var.users` has no `*`
+
+### A local with a splat that's empty by default
+locals {
+  ids = terraform_data.off[*].id
+  a   = element(local.ids, 0)
+#>              ^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `try(element(local.ids, 0), null)`
+}
+
+### A null that a splat takes from a default is no placeholder
+variable "pools" { default = [{ name = null }] }
+locals {
+  names = var.pools[*].name
+  a     = upper(local.names[0])
+#>              ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ name = null }]`: `local.names[0]` is null
+}
+
+### The null is an element, not the collection that's also read
+variable "label" {
+  type    = string
+  default = null
+}
+locals { a = join(",", [length(coalesce(var.null_list, [])), var.label]) }
+
+### Two null attributes of one variable are two causes
+variable "vm" { type = object({ disks = optional(list(string)), nics = optional(list(string)) }) }
+locals {
+  a = var.vm.disks[*]
+#>    ^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.vm.disks` is null
+#> unsafe: Use `coalesce(var.vm.disks, [])[*]`
+  b = var.vm.nics[*]
+#>    ^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.vm.nics` is null
+#> unsafe: Use `coalesce(var.vm.nics, [])[*]`
+}
+
+### The null warning takes the place of the note about old syntax, but not of a typo
+locals { a = var.null_list.*.name }
+#>           ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+
+locals { a = var.null_list[*].nmae }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
+
+### A fix only edits the uses in its own file
+locals { a = var.null_list[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+#- other.tf
+locals { b = var.null_list[*].name }
+
+### A null list inside another splat
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+locals { a = var.pools[*].taints.*.key[*] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> unsafe: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#> unsafe: Use `[for o in var.pools : coalesce(o.taints, [])[*].key[*]]`
+
+variable "pools" { type = list(object({ gpu = optional(object({ taints = optional(list(string)) })) })) }
+locals { a = var.pools[*].gpu[*].taints[*] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].gpu[*].taints` is null
+
+### A string that's only built if the instance exists
+locals { a = "${terraform_data.off[0].id}:${var.host.port}" }
+#>              ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])`
+
+resource "terraform_data" "dark" {
+  lifecycle { enabled = var.off }
+}
+locals { a = "id-${terraform_data.dark.id}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])`
+
+### No loop builds the string for several instances, in a heredoc, or among other elements
+resource "terraform_data" "few" { count = var.off ? 3 : 0 }
+locals { a = "id-${terraform_data.few[0].id}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+locals {
+  a = <<-EOT
+    id = ${terraform_data.off[0].id}
+#>         ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+  EOT
+}
+
+locals { a = ["id-${terraform_data.off[0].id}", "b"] }
+#>                  ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false

@@ -63,3 +63,71 @@ resource "terraform_data" "this" { for_each = reverse(terraform_data.three[*].id
 resource "terraform_data" "this" { for_each = [for i, site in values(terraform_data.site) : site.id] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #> manual: Use `{ for i, site in values(terraform_data.site) : i => site.id }`
+
+### Several attributes could be the key
+variable "grants" { type = list(object({ role = string, user = string })) }
+resource "terraform_data" "this" { for_each = var.grants }
+#>                                            ^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in var.grants : o.role => o }`
+#> manual: Use `{ for o in var.grants : o.user => o }`
+
+### Secret names can't be offered as keys
+resource "terraform_data" "this" { for_each = [var.on ? sensitive({ name = "a" }) : { name = "b" }] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+### Keys from the names of blocks and instances
+resource "terraform_data" "other" {}
+resource "terraform_data" "this" { for_each = [resource.terraform_data.single.id, terraform_data.other.id] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ single = resource.terraform_data.single.id, other = terraform_data.other.id }`
+
+resource "terraform_data" "this" { for_each = [terraform_data.sorted["eu"].id, terraform_data.sorted["us"].id] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ eu = terraform_data.sorted["eu"].id, us = terraform_data.sorted["us"].id }`
+
+### An item has no name
+resource "terraform_data" "this" { for_each = [one(terraform_data.one).id, terraform_data.single.id] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+### The loop keeps its filter, and its variable isn't captured
+resource "terraform_data" "this" { for_each = [for i in terraform_data.three : i.id if var.on] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ for o, i in terraform_data.three : o => i.id if var.on }`
+
+### The steps after a legacy splat stay
+resource "terraform_data" "this" { for_each = terraform_data.three.*.id[*] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> safe: Use `(terraform_data.three[*].id)[*]`
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `{ for i, o in terraform_data.three.*.id[*] : i => o }`
+
+### The number of elements may only be known after apply
+resource "terraform_data" "this" { for_each = var.on ? compact(terraform_data.three[*].id) : [] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+### `each.key` was the ID, and becomes a position
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+  input    = each.key
+}
+
+resource "terraform_data" "this" {
+  for_each = { for o in terraform_data.three : o.id => o }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> manual: Use `{ for i, o in terraform_data.three : i => o }`
+  input    = each.key
+}
+
+### A typo is a second mistake
+resource "terraform_data" "this" { for_each = aws_instance.web[*].privat_ip }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(aws_instance.web[*].privat_ip)`
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `privat_ip`
+
+### It may be a list or a set of objects, or fail for another reason
+resource "terraform_data" "this" { for_each = [var.hosts, toset(var.hosts)][var.size] }
+
+variable "pick" { default = 2 }
+resource "terraform_data" "this" { for_each = [var.names, var.zones][var.pick] }

@@ -371,3 +371,116 @@ resource "terraform_data" "this" {
 #> manual: Use `{ for k, o in terraform_data.public : k => o.id }` (keeps the keys)
 #> manual: Use `values(terraform_data.public)[*].id`
 }
+
+### Both `for_each` arguments come from the same map
+resource "terraform_data" "this" {
+  for_each = var.on ? var.sites : {}
+  input    = upper(terraform_data.site.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.site[each.key].id`
+}
+
+### The other block may lack the key
+resource "terraform_data" "some" { for_each = var.on ? var.sites : {} }
+resource "terraform_data" "this" {
+  for_each = var.sites
+  input    = upper(terraform_data.some.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.some` uses `for_each`, so it needs a key
+#> manual: Use `terraform_data.some[each.key].id`
+}
+
+resource "terraform_data" "tag" { for_each = var.tags }
+resource "terraform_data" "this" {
+  for_each = toset(values(var.tags))
+  input    = upper(terraform_data.tag.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.tag` uses `for_each`, so it needs a key
+#> guess: Use `terraform_data.tag[each.key].id` (if the keys match)
+}
+
+### Both `count` arguments are the same, whatever their spelling
+locals { size = var.size }
+resource "terraform_data" "more" { count = var.size + 1 }
+resource "terraform_data" "this" {
+  count = (local.size) + 1
+  input = upper(terraform_data.more.id)
+#>              ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.more` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.more[count.index].id`
+#> guess: Use `terraform_data.more[0].id` (only the first)
+}
+
+### The condition says that the instance exists
+resource "terraform_data" "few" { count = var.name == "" || var.on ? 0 : 1 }
+locals { a = var.name != "" && !var.on ? terraform_data.few.id : null }
+#>                                       ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.few[0].id`
+#> unsafe: Use `one(terraform_data.few[*].id)`
+#> unsafe: Use `terraform_data.few[*].id`
+
+### Terraform 0.11 took a bool as `count`
+variable "create" { default = true }
+resource "terraform_data" "few" { count = "${var.create}" }
+locals { a = "id-${terraform_data.few.id}" }
+#>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.few[0].id`
+#> unsafe: Use `join("", terraform_data.few[*].id)`
+
+### Only `join("", …)` of a switch is the old idiom for one instance
+locals { a = coalesce("", terraform_data.maybe.id) }
+#>                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> guess: Use `terraform_data.maybe[0].id` (only the first)
+
+resource "terraform_data" "this" {
+  count = 2
+  input = join("", aws_instance.web.security_groups)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.web` uses `count`, so it needs an index
+#> unsafe: Use `aws_instance.web[count.index].security_groups`
+#> guess: Use `aws_instance.web[0].security_groups` (only the first)
+}
+
+### A list of strings isn't a nested block, even if its name is singular
+data "azurerm_virtual_network" "this" {}
+locals { a = "net-${data.azurerm_virtual_network.this.address_space[*]}" }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", data.azurerm_virtual_network.this.address_space[*])`
+#> guess: Use `jsonencode(data.azurerm_virtual_network.this.address_space[*])` (as JSON)
+
+### A string in brackets reads a module's output
+module "remote" { source = "example/remote/any" }
+locals { a = module.remote["id"] }
+
+### Keys that are made of numbers
+resource "terraform_data" "port" { for_each = toset([for port in var.ports : tostring(port)]) }
+locals { a = terraform_data.port[0].id }
+
+### Keys that aren't
+resource "terraform_data" "tag" {
+  for_each = merge(var.tags, { env = "dev" })
+  input    = var.size + 1
+}
+locals { a = terraform_data.tag[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.tag` uses `for_each`, so it has no `[0]`
+
+### `can` has to stay false for a disabled block
+locals { a = can(terraform_data.enabled[0]) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#> unsafe: Use `(terraform_data.enabled[*])[0]`
+
+### `count.index` is the position in the list of the keys
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = var.ports[count.index]
+#>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> unsafe: Use `index(var.names, each.value)`
+}
+
+resource "terraform_data" "this" {
+  for_each = { for i, name in var.names : i => upper(name) }
+  input    = var.names[count.index]
+#>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> unsafe: Use `tonumber(each.key)`
+}
+
+### `count` can't read its own index
+resource "terraform_data" "this" { count = count.index }
+#>                                         ^^^^^^^^^^^ error wrong-instance-key: `count.index` can't be used in `count` itself

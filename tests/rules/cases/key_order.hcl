@@ -89,3 +89,90 @@ locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.s
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.sorted)[*].id`
 #> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+
+### The keys only exist if a switch is on
+resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : toset([]) }
+locals { a = terraform_data.some[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
+#> unsafe: Use `terraform_data.some[(var.on ? var.names : [])[0]].id`
+
+resource "terraform_data" "some" { for_each = var.on ? toset([]) : toset(var.names) }
+locals { a = terraform_data.some[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
+#> unsafe: Use `terraform_data.some[(!(var.on) ? var.names : [])[0]].id`
+
+### The keys come from a loop
+resource "terraform_data" "host" { for_each = { for host in var.hosts : host.name => host } }
+locals { a = element(terraform_data.host[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `[for host in var.hosts : terraform_data.host[host.name].id]` (keeps the order)
+#> manual: Use `values(terraform_data.host)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.host : o.id]`
+
+### The keys are written in the order of `values`, or not
+resource "terraform_data" "pair" { for_each = { a = 1, b = 2 } }
+locals { a = element(terraform_data.pair[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pair` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.pair)[*].id`
+#> unsafe: Use `[for o in terraform_data.pair : o.id]`
+
+resource "terraform_data" "pair" { for_each = { b = 1, a = 2 } }
+locals { a = element(terraform_data.pair[*].id, 0) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pair` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.pair)[*].id`
+#> manual: Use `[for o in terraform_data.pair : o.id]`
+
+### A loop or a splat passes the order on
+locals { a = element([for id in terraform_data.site[*].id : upper(id)], 0) }
+#>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+locals { a = toset((terraform_data.site[*])[*].id) }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.site)`
+#> unsafe: Use `[for o in terraform_data.site : o]`
+
+### The order is lost on the way, so no fix has to keep it
+locals {
+  ids  = terraform_data.named[*].id
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> unsafe: Use `[for o in terraform_data.named : o.id]`
+  more = concat(local.ids, ["a"])
+  a    = toset(local.more)
+}
+
+locals { a = toset(var.on ? terraform_data.named[*].id : []) }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> unsafe: Use `[for o in terraform_data.named : o.id]`
+
+locals { a = toset(flatten([for zone in var.zones : terraform_data.named[*].id])) }
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id`
+#> manual: Use `[for o in terraform_data.named : o.id]`
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+### The other list is sorted by key as well, or not
+locals { a = zipmap(values(terraform_data.site)[*].id, terraform_data.site[*].id) }
+#>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.site)[*].id`
+#> unsafe: Use `[for o in terraform_data.site : o.id]`
+
+locals { a = zipmap(var.names, terraform_data.site[*].id) }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+
+### An index after the splat picks no instance
+resource "aws_instance" "site" { for_each = var.sites }
+locals {
+  sites = aws_instance.site
+  a     = local.sites[*].tags["Name"]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `local.sites` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(local.sites)[*].tags["Name"]`
+#> unsafe: Use `[for o in local.sites : o.tags["Name"]]`
+#> manual: Use `{ for k, o in local.sites : k => o.tags["Name"] }` (keeps the keys)
+}

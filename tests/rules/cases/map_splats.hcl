@@ -118,3 +118,53 @@ resource "aws_instance" "this" {
     content { device_name = disk.key }
   }
 }
+
+### `element` picks an instance, unless its index is 0
+locals { a = element(terraform_data.sorted[*], 1) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(terraform_data.sorted)`
+#> unsafe: Use `[for o in terraform_data.sorted : o]`
+
+### An index takes the map out of the list again
+locals { a = (terraform_data.sorted[*])[0]["eu"].id }
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+
+### A mistake in the content says nothing against the idiom
+resource "other_thing" "this" {
+  dynamic "tag" {
+    for_each = concat(var.tags[*], [])
+    content { name = upper(tag.value) }
+#>                         ^^^^^^^^^ error type-mismatch: `upper` takes a string, not a map
+  }
+}
+
+### A map inside another splat
+variable "pools" { type = list(object({ disks = map(object({ size = number })) })) }
+locals { a = var.pools[*].disks[*].size }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.pools[*].disks` is a map, not a list
+#> unsafe: Use `[for o in var.pools : [for p in o.disks : p.size]]`
+
+### The last index may be a key of the map or of the attribute
+module "remote" {
+  source   = "example/remote/any"
+  for_each = var.sites
+}
+locals { a = module.remote[*].zones[var.name] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `module.remote` uses `for_each`, so it's a map, not a list
+#> manual: Use `module.remote[var.name].zones`
+
+resource "aws_instance" "site" { for_each = var.sites }
+output "a" { value = aws_instance.site[*].tags["Name"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `aws_instance.site` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(aws_instance.site)[*].tags["Name"]`
+#> unsafe: Use `[for o in aws_instance.site : o.tags["Name"]]`
+#> manual: Use `{ for k, o in aws_instance.site : k => o.tags["Name"] }` (keeps the keys)
+
+### The block's own instance may be meant
+resource "aws_instance" "this" {
+  for_each        = var.sites
+  security_groups = [terraform_data.site[*].id]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (without the brackets)
+#> alternative: Use `terraform_data.site[each.key].id`
+}

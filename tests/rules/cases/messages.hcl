@@ -174,3 +174,76 @@ resource "terraform_data" "this" {
 #> unsafe: Use `{ for o in toset(var.hosts) : o.name => o }`
   input    = each.key.name
 }
+
+### A value of the right type that doesn't work
+locals { a = coalescelist([], []) }
+#>           ^^^^^^^^^^^^^^^^^^^^ error type-mismatch: All arguments of `coalescelist` are empty
+
+locals { a = { for port in [80, 443] : "port" => port } }
+#>                                     ^^^^^^ error type-mismatch: Several elements have the same key
+
+locals { a = tolist([{ disk = { size = 1 } }, { disk = false ? { size = 0 } : null }])[*].disk[*].size }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
+
+locals { a = 0 / 0 }
+#>           ^^^^^ error type-mismatch: `0 / 0` has no result
+
+### The elements of one argument have different types
+locals { a = tolist(["a", {}]) }
+#>                  ^^^^^^^^^ error type-mismatch: `tolist` takes elements of one type
+
+locals { a = toset([var.names, var.tags]) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat(var.names, [var.tags])`
+#> unsafe: Use `flatten([var.names, var.tags])`
+
+locals { a = distinct([var.name, var.names]) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat([var.name], var.names)`
+#> unsafe: Use `flatten([var.name, var.names])`
+
+### Each argument of `lookup` has its own sentence
+locals { a = lookup(var.name, "a", "") }
+#>                  ^^^^^^^^ error type-mismatch: `lookup` takes a map, not a string
+
+locals { a = lookup(var.tags, "a", []) }
+#>                                 ^^ error type-mismatch: The default of `lookup` must be a string, not a list
+#> unsafe: Use `lookup(var.tags, "a", []...)`
+
+### An index, an output with a type, and a map
+locals { a = var.names[var.ports] }
+#>                     ^^^^^^^^^ error type-mismatch: The index must be a number, not a list
+
+output "a" {
+  type  = string
+  value = var.hosts[*].name
+#>        ^^^^^^^^^^^^^^^^^ error type-mismatch: The output takes a string, not a list
+#> guess: Use `var.hosts[0].name` (only the first)
+}
+
+locals { tags = { team = ["a"] } }
+resource "aws_instance" "this" { tags = local.tags }
+#>                                      ^^^^^^^^^^ error type-mismatch: `tags` takes a map of strings, not a map of lists
+
+### The attribute that differs is named, unless it's secret
+locals { a = var.on ? { port = 80 } : { port = [80] } }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object with a number, the other an object with a list as `port`
+
+locals { a = var.on ? sensitive({ port = 80 }) : sensitive({ port = [80] }) }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object of numbers, the other an object of lists
+
+### A value with several lines is reported at its name
+resource "terraform_data" "this" {
+  for_each = [
+#>^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(["a"])`
+    "a",
+  ]
+}
+
+### An argument of a nested block has the provider's type
+resource "aws_instance" "this" {
+  root_block_device { volume_size = var.hosts[*].port }
+#>                                  ^^^^^^^^^^^^^^^^^ error type-mismatch: `volume_size` takes a number, not a list
+#> guess: Use `var.hosts[0].port` (only the first)
+}

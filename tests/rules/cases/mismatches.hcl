@@ -235,3 +235,155 @@ locals { a = format("%s-%5[1]s", terraform_data.three[*].id) }
 locals { a = [for pattern in ["%s"] : format(pattern, terraform_data.three[*].id)] }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
 #> unsafe: Use `formatlist(pattern, terraform_data.three[*].id)`
+
+### A list of numbers next to an operator
+resource "terraform_data" "this" {
+  count = length(var.hosts)
+  input = var.hosts[*].port + 1
+#>        ^^^^^^^^^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `var.hosts[count.index].port`
+#> guess: Use `var.hosts[0].port` (only the first)
+}
+
+locals { a = var.ports > 0 }
+#>           ^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
+
+### Only the use tells that the operands of `+` are lists
+locals { a = join(",", var.any + var.any) }
+#>                     ^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list, not a number
+#> unsafe: Use `concat(var.any, var.any)`
+
+locals { a = concat(var.any * 2, []) }
+#>                  ^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a number
+#> unsafe: Use `[var.any * 2]`
+
+locals { a = concat(var.size + 1, []) }
+#>                  ^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a number
+#> unsafe: Use `[var.size + 1]`
+
+### The splat of one value adds a level of lists
+data "aws_availability_zones" "all" {}
+resource "aws_instance" "this" { availability_zone = element(data.aws_availability_zones.all[*].names, 0) }
+#>                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `availability_zone` takes a string, not a list
+#> unsafe: Use `data.aws_availability_zones.all.names`
+#>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `data.aws_availability_zones.all` is a single data source
+
+### The index may be meant for the list
+resource "aws_instance" "this" { ami = other_thing.two[*].id[0] }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+#> manual: Use `other_thing.two[0].id`
+#> guess: Use `other_thing.two[0].id[0]` (only the first)
+
+resource "aws_instance" "this" { ami = var.teams[*].users[0] }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+#> guess: Use `var.teams[0].users[0]` (only the first)
+
+### A list as a key
+locals { a = { (var.hosts[*].name) = var.hosts[*].port } }
+#>              ^^^^^^^^^^^^^^^^^ error type-mismatch: A key must be a string, not a list
+#> unsafe: Use `zipmap(var.hosts[*].name, var.hosts[*].port)`
+#> guess: Use `var.hosts[0].name` (only the first)
+
+### A list of lists in a string, and a list of maps for a map
+locals { a = "Users: ${var.teams[*].users}" }
+#>                     ^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `join(", ", flatten(var.teams[*].users))`
+#> guess: Use `jsonencode(flatten(var.teams[*].users))` (as JSON)
+
+resource "aws_instance" "this" { tags = values(var.sites)[*].tags }
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `tags` takes a map, not a list
+#> manual: Use `merge(values(var.sites)[*].tags...)`
+
+### `contains` of a map
+locals { a = contains(var.tags, "env") }
+#>                    ^^^^^^^^ error type-mismatch: `contains` takes a list, not a map
+#> manual: Use `keys(var.tags)`
+#> guess: Use `values(var.tags)` (searches the values)
+
+### A conditional that may give null
+resource "aws_instance" "this" { security_groups = var.on ? var.name : null }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#> unsafe: Use `(var.on ? var.name : null)[*]`
+
+### Null is no value to put in brackets
+locals {
+  none = null
+  a    = flatten(local.none)
+#>               ^^^^^^^^^^ error type-mismatch: `local.none` is null
+}
+
+### The loop's map where its element belongs
+locals { a = [for tags in values(var.sites)[*].tags : [for tag in tags : upper(tags)]] }
+#>                                                                             ^^^^ warning type-mismatch: `upper` takes a string, not a map
+#> unsafe: Use `tag`
+
+### Only further arguments can be expanded
+locals { a = formatlist(var.names) }
+#>                      ^^^^^^^^^ error type-mismatch: `formatlist` takes a string, not a list
+#> guess: Use `[for o in var.names : formatlist(o)]` (for each element)
+
+locals { a = max(var.ports, 1) }
+#>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
+#> unsafe: Use `max(var.ports...)`
+
+### A switch in a conditional
+locals { a = var.name == "" ? terraform_data.maybe[*].id : "none" }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list, the other a string
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> guess: Use `terraform_data.maybe[0].id` (only the first)
+#> guess: Use `var.name == "" ? terraform_data.maybe[*].id : ["none"]` (both as lists)
+
+### A loop without a filter doesn't search for one element
+resource "aws_instance" "this" { ami = [for host in var.hosts : host.name] }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+
+### An index after the splat of a set, or of an optional value
+locals { a = var.zones[*][0] }
+#>           ^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each element, not to the list
+#> unsafe: Use `(var.zones[*])[0]`
+
+locals { a = var.null_object[*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> unsafe: Use `one(var.null_object[*].name)`
+
+### An index of a set inside two splats
+variable "orgs" { type = list(object({ teams = list(object({ zones = set(string) })) })) }
+locals { a = var.orgs[*].teams[*].zones[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: `zones` is a set, so it has no `[0]`
+#> guess: Use `var.orgs[*].teams[*].zones` (all elements)
+
+### A string among others in a list
+locals { a = ["a", "Hosts: ${var.hosts[*].name} and more"] }
+#>                           ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+
+locals { a = ["a", "${var.hosts[*].name}/100%"] }
+#>                    ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+
+locals { a = ["${var.hosts[*].name}%{if var.on}/32%{endif}"] }
+#>               ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+
+locals {
+  a = ["a", <<-EOT
+    ${var.hosts[*].name}/32
+#>    ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+  EOT
+  ]
+}
+
+### A switch's splat in the string itself is no local that stands for one value
+locals { a = "IDs ${concat(terraform_data.maybe[*].id, var.names)}" }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `join(", ", concat(terraform_data.maybe[*].id, var.names))`
+#> guess: Use `jsonencode(concat(terraform_data.maybe[*].id, var.names))` (as JSON)
+
+### A list at the start of a string isn't quoted
+locals { a = "${var.hosts[*].name} are up" }
+#>              ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `join(", ", var.hosts[*].name)`
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)

@@ -49,3 +49,15 @@ locals { a = var.host.*.name[0] }
 
 locals { a = [for value in var.host : value.name if var.on] }
 #>                                    ^^^^^^^^^^ warning unknown-attribute: `value` is a string, so it has no `name`
+
+### Another index or argument than the wrapper's
+locals { a = (terraform_data.single[*].id)[var.size] }
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#> unsafe: Use `[terraform_data.single.id]`
+
+locals { a = try(element(var.names, terraform_data.single[*].input), "") }
+#>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
+#>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `element` takes a number, not a list (the fallback always wins)
+#> unsafe: Use `terraform_data.single.input`
+#> unsafe: Use `one(terraform_data.single[*].input)`
+#> guess: Use `[for o in terraform_data.single[*].input : element(var.names, o)]` (for each element)

@@ -29,3 +29,16 @@ locals { a = false ? var.hosts.*.nics[0] : [] }
 locals { a = false ? terraform_data.single[*].id : [] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
 #> unsafe: Use `[terraform_data.single.id]`
+
+### The only block of that type has `for_each`
+resource "other_pool" "this" { for_each = var.sites }
+locals { a = other_pool[*].id }
+#>           ^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `other_pool`, since `*` isn't a wildcard
+#> unsafe: Use `values(other_pool.this)[*].id`
+
+### Only the first element of a set can be its only one
+locals { a = var.zones.1 }
+#>           ^^^^^^^^^^^ information legacy-index: Legacy index syntax
+#>           ^^^^^^^^^^^ error missing-splat: `var.zones` is a set, so it has no `[1]`
+#> manual: Use `tolist(var.zones)[1]`
+#> guess: Use `var.zones` (all elements)

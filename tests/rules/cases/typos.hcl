@@ -59,3 +59,43 @@ locals { a = [for user in var.users : [try(user.gid, 100), lookup(user, "vpc_if"
 #> manual: Use `user.uid`
 #>                                                                      ^^^^^^^^ warning unknown-attribute: `user` has no `vpc_if` (the default always wins)
 #> unsafe: Use `"vpc_id"`
+
+### In a short word, another letter may be meant
+locals {
+  user = { gid = 1, key = "a", name = "a", zone_id = "a" }
+  a    = local.user.uid
+#>       ^^^^^^^^^^^^^^ error unknown-attribute: `local.user` has no `uid`
+#> manual: Use `local.user.gid`
+}
+
+### These are typos all the same
+locals {
+  user = { gid = 1, key = "a", name = "a", zone_id = "a" }
+  a    = local.user.kay
+#>       ^^^^^^^^^^^^^^ error unknown-attribute: `local.user` has no `kay`
+#> unsafe: Use `local.user.key`
+  b    = local.user.mame
+#>       ^^^^^^^^^^^^^^^ error unknown-attribute: `local.user` has no `mame`
+#> unsafe: Use `local.user.name`
+  c    = local.user.zone_i
+#>       ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.user` has no `zone_i`
+#> unsafe: Use `local.user.zone_id`
+}
+
+### The fix keeps an index
+locals { a = var.host["nmae"] }
+#>           ^^^^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host["name"]`
+
+### An instance's key isn't a misspelled attribute
+locals { a = lookup(terraform_data.sorted, "eur", null) }
+
+### A typo isn't read from an outer loop's element
+variable "pools" { type = list(object({ nam = string, hosts = list(object({ name = string })) })) }
+locals { a = [for pool in var.pools : [for host in pool.hosts : host.nam]] }
+#>                                                              ^^^^^^^^ warning unknown-attribute: The elements have no `nam`
+#> unsafe: Use `host.name`
+
+### An element of unknown type may lack the attribute
+locals { a = [for item in var.any : [for host in var.hosts : host.size]] }
+#>                                                           ^^^^^^^^^ warning unknown-attribute: The elements have no `size`
