@@ -36,6 +36,39 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("[f$0or h in var.list : h.nics[*].ip]", "var.list[*].nics[*].ip"),
         ("try(local.mixed[$0*].ips, [])", "try([for o in local.mixed : o.ips], [])"),
         ("null[$0*]", "[]"),
+        ("[f$0or h in var.list : h.nics[*].ports[0]]", "var.list[*].nics[*].ports[0]"),
+        ("[] == [f$0or h in var.list : h.name]", "[] == flatten(var.list[*].name)"),
+        (
+            "[for o in [1] : [f$0or h in var.list : h.name]][0] == []",
+            "[for o in [1] : flatten(var.list[*].name)][0] == []",
+        ),
+        ("[for o in [1] : [f$0or h in var.list : h.ips]][0][0] == []", "[for o in [1] : var.list[*].ips][0][0] == []"),
+        (
+            "{ for o in [1] : o => [f$0or h in var.list : h.name]... }[1][0] == []",
+            "{ for o in [1] : o => flatten(var.list[*].name)... }[1][0] == []",
+        ),
+        (
+            'lookup({ a = [f$0or h in var.list : h.name] }, "a", []) == []',
+            'lookup({ a = flatten(var.list[*].name) }, "a", []) == []',
+        ),
+        (
+            'lookup({ a = [f$0or h in var.list : h.ips] }, "a", [])[0] == []',
+            'lookup({ a = var.list[*].ips }, "a", [])[0] == []',
+        ),
+        (
+            'lookup({ a = [] }, "b", [f$0or h in var.list : h.name]) == []',
+            'lookup({ a = [] }, "b", flatten(var.list[*].name)) == []',
+        ),
+        (
+            "tolist([[f$0or h in var.list : h.name]])[0] == []",
+            "tolist([flatten(var.list[*].name)])[0] == []",
+        ),
+        ("tolist([f$0or h in var.list : h.name]) == []", "tolist(var.list[*].name) == []"),
+        ("toset(local.known[$0*].name) == var.one.zones", "toset([for o in local.known : o.name]) == var.one.zones"),
+        (
+            "concat([[f$0or h in var.list : h.name], var.one.ips]...)",
+            "concat([var.list[*].name, var.one.ips]...)",
+        ),
         ("var.list[$0*]", "[for o in var.list : o]"),
         ('try([f$0or h in var.list : h.name], ["none"])', 'try(var.list[*].name, ["none"])'),
         ('try([f$0or h in var.map : h.name], ["none"])', 'try(values(var.map)[*].name, ["none"])'),
@@ -127,6 +160,10 @@ def test_converted(expression: str, expected: str) -> None:
         ("concat(var.map[$0*], [])", "is a map"),
         ("one(toset(var.list[*].port[*]))[$0*]", "may not be a list"),
         ("var.any[$0*]", "may not be a list"),
+        ("try(try(var.any[$0*].name)[0], [])", "may not be a list"),
+        ("try(length(var.any[$0*].name), [])", "may not be a list"),
+        ("tolist([var.list[$0*].ips]) == var.any", "`==`"),
+        ("concat(var.list[$0*].port, var.list[*].up)", "`concat`"),
         ("can([f$0or h in var.any : h.name])", "may not be a list"),
         ("[f$0or h in var.list : h.disk[*].size]", "A splat would fail"),
         ("[f$0or h in var.list : h.name # why\n]", "A comment"),
@@ -157,6 +194,8 @@ def test_refused(expression: str, reason: str) -> None:
         ('resource "terraform_data" "a" {\n  input = %s\n}\nlocals { b = terraform_data.a.output == [] }\n', True),
         ('resource "terraform_data" "a" {\n  for_each = { a = %s }\n  input = each.value == []\n}\n', True),
         ('resource "terraform_data" "a" {\n  for_each = toset(%s)\n  input = each.value == var.any\n}\n', False),
+        ('resource "terraform_data" "a" {\n  input = %s\n}\nlocals { b = terraform_data.a.output[0] == [] }\n', False),
+        ('resource "a" "b" {\n  dynamic "c" {\n    for_each = [%s]\n    labels   = c.value == []\n  }\n}\n', True),
     ],
 )
 def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:

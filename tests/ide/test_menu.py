@@ -35,6 +35,23 @@ def test_replacing_all_legacy_splats(menu, values, is_offered):
     assert any(title.startswith("Replace all") for title in menu(*values)) is is_offered
 
 
+def test_replacing_all_only_counts_what_it_replaces(menu):
+    titles = menu("var.hosts.$0*.name", "var.hosts.*.ips", "var.hosts.*.ips[0]")
+    assert "Replace all 2 legacy splats in this file" in titles
+
+
+def test_two_splats_of_one_reference_share_their_fix(menu):
+    titles = menu("var.any.*.a[0].$0*.b")
+    assert [title for title in titles if title.startswith(("Use", "Replace"))] == [
+        "Use `(var.any[*].a)[0][*].b`",
+        "Use `var.any[*].a[0][*].b` (for each element)",
+    ]
+
+
+def test_what_always_fails_can_not_be_ignored(menu):
+    assert menu("var.hosts.$0name") == ["Use `var.hosts[*].name`", "Use `var.hosts[0].name` (only the first)"]
+
+
 def test_fix_all_is_not_in_the_menu(menu):
     assert menu("var.hosts.*.name", "$01") == []
 
@@ -44,6 +61,31 @@ def test_the_ignore_comment_goes_at_the_end_of_the_line(tmp_path):
     file = Editor(tmp_path).open("main.tf", text)
     (action,) = [action for action in file.actions(text.index("*")) if action["title"].startswith("Ignore")]
     assert file.after(action) == text + " # splat-ls: ignore[legacy-splat]"
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_the_ignore_comment_for_a_heredoc_goes_above_it(tmp_path, newline):
+    text = 'locals {\n  a = <<EOT\n${join(",", var.hosts.*.name)}\nEOT\n}\n'.replace("\n", newline)
+    file = Editor(tmp_path).open("main.tf", text)
+    (action,) = [action for action in file.actions(text.index("*")) if action["title"].startswith("Ignore")]
+    assert file.after(action) == text.replace("  a =", f"  # splat-ls: ignore[legacy-splat]{newline}  a =")
+
+
+@pytest.mark.parametrize(
+    ("outputs", "preferred"),
+    [
+        (["[for row in local.rows : row.ip]"], ["Use `flatten(…)` where `local.rows` is defined"]),
+        (["[for row in local.rows : row.ip]", "length(local.rows)"], []),
+        (["[for row in local.rows : row[0].ip][0]", "upper(local.rows[0][0].ip)", "keys(local.rows[0])"], []),
+    ],
+)
+def test_the_fix_of_a_cause_is_only_preferred_if_it_is_harmless(tmp_path, outputs, preferred):
+    editor = Editor(tmp_path)
+    editor.open("locals.tf", HOSTS + "locals { rows = [for host in var.hosts : [for ip in host.ips : { ip = ip }]] }\n")
+    text = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(outputs))
+    use = editor.open("main.tf", text)
+    cursor = text.index("row.ip") if "row.ip" in text else text.rindex("local")
+    assert [action["title"] for action in use.actions(cursor) if action.get("isPreferred")] == preferred
 
 
 def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):

@@ -51,6 +51,8 @@ def titles(marked):
         ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
         ('try($0join("", terraform_data.switch[*].id), "none")', 'Convert to `try(terraform_data.switch[0].id, "")`'),
         ("[$0for o in var.untyped : o.size]", "Convert to a splat (if it's a list)"),
+        ("[$0for key, o in var.untyped : o.size]", "Convert to a splat (if it's a map)"),
+        ("var.untyped[$0*].size", "Convert to a `for` expression (if it's a list)"),
         ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0concat(aws_subnet.two[*].id, [""])[0]', 'Convert to `try(aws_subnet.two[0].id, "")`'),
@@ -82,6 +84,8 @@ def test_none_for_code_that_fails(marked):
     "marked",
     [
         '$0join("", aws_subnet.two[*].id)',
+        "$0join(var.untyped, aws_subnet.switch[*].id)",
+        '$0concat(aws_subnet.two[*].id, [""])[1]',
         '$0join("", terraform_data.switch[*].input.port)',
         'try($0join("", aws_subnet.switch[*].outpost_arn), "none")',
         '$0element(concat(var.untyped, [""]), 0)',

@@ -10,6 +10,7 @@ from splat_ls.ide.code_actions import actions
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span, apply_edits
 from tests.module.support import module_of
 from tests.rules.support import findings_of
@@ -139,6 +140,9 @@ def updated_value(block, value):
         (KEYED, "[for n, o in X : 0 == n]", "[for n, o in [for k in var.zones : X[k]] : 0 == n]"),
         (KEYED, "[for _, o in X : o.id]", "[for _, o in [for k in var.zones : X[k]] : o.id]"),
         (SORTED, "[for i, o in X : i]", "[for i, o in values(X) : i]"),
+        (SORTED, "[for o in try(X, []) : o.id]", "[for o in try(values(X), []) : o.id]"),
+        (SORTED, "[for i, o in try(X, []) : i]", "[for i, o in try(values(X), []) : i]"),
+        (SORTED, "chunklist(flatten([X]), 2)", "chunklist(flatten([values(X)]), 2)"),
     ],
 )
 def test_list_is_restored(block, value, new):
@@ -154,6 +158,11 @@ def test_list_is_restored(block, value, new):
         (KEYED, "[length(X), terraform_data.twin.id]", "all 2"),
         (KEYED, 'X["a"].inptu', "all 2"),
         (KEYED, "one(X[*])", "all 2"),
+        (KEYED, "length({ for key, o in try(X, {}) : key => o })", "all 2"),
+        (KEYED, 'upper(merge(X, {})["a"].id)', "all 2"),
+        (KEYED, '[for key, o in X : key == "a"]', "all 2"),
+        (KEYED, "length({ for o in X : o.input => o.id })", "all 2"),
+        (ENABLED, "X != null", "all 2"),
         (KEYED, 'join("", X[*].input)', "2 of 3"),
         (SORTED, "[for _, o in X : o.id]", "all 2"),
         (UNORDERED, "[for o in X : o.id]", "1 of 2"),
@@ -180,6 +189,53 @@ def test_other_blocks_are_left_alone():
 def test_not_offered_outside_a_resource(text):
     module = module_of(text)
     assert not list(actions("main.tf", module.files["main.tf"], module, [], Span(0, 0)))
+
+
+def is_offered(files, marker, tests=None):
+    """Returns whether the action is offered at the first `marker` in main.tf."""
+    module = module_of(files)
+    tree = module.files["main.tf"]
+    findings = check_once(tree, module, Settings(), RULES)
+    cursor = tree.text.index(marker)
+    offered = actions("main.tf", tree, module, findings, Span(cursor, cursor), tests=tests)
+    return any(action.title.startswith("Update ") for action in offered)
+
+
+@pytest.mark.parametrize(("marker", "expected"), [("resource", True), ("for_each", True), ("input", False)])
+def test_offered_on_the_header_and_the_repetition(marker, expected):
+    assert is_offered(files_with(KEYED, "1"), marker) is expected
+
+
+def test_offered_on_a_repetition_with_a_finding_of_its_own():
+    block = "for_each = { for zone in var.zones : zone => zone.name }\n  input = each.key"
+    assert is_offered(files_with(block, "X[*].input"), ".name")
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        pytest.param(["X[*].input"], id="its own fix will do"),
+        pytest.param(["jsonencode(X.id)", "jsonencode(X.input)"], id="the author has to choose"),
+        pytest.param(["X", "[for o in X : o.id]"], id="the block may never have had count"),
+    ],
+)
+def test_not_offered(values):
+    readers = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+    assert not is_offered({"main.tf": MAIN % KEYED + readers.replace("X", "terraform_data.x")}, "resource")
+
+
+def test_other_findings_in_a_test_file_do_not_count():
+    test = Tree.of('run "a" {\n  assert { condition = var.zones.* != null }\n}\n')
+    files = {"main.tf": MAIN % KEYED + 'output "a" { value = terraform_data.x[*].input }\n'}
+    assert not is_offered(files, "resource", tests={"a.tftest.hcl": test})
+
+
+def test_a_block_that_is_passed_on_keeps_its_keys():
+    files = files_with(KEYED, "1")
+    files["copy.tf"] = 'resource "terraform_data" "copy" { input = terraform_data.x }\n'
+    files["check.tf"] = 'resource "terraform_data" "keys" { for_each = merge(terraform_data.x, {}) }\n'
+    _, new = update(files)
+    assert new["check.tf"] == files["check.tf"]
 
 
 def test_own_count_index():

@@ -1,0 +1,15 @@
+import pytest
+
+from splat_ls.fixes.fix import shortened
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "shown"),
+    [
+        ("one(var.ids)", "var.ids", "one(var.ids)"),
+        ("one(var.private_subnet_ids)", "var.private_subnet_ids", "one(…ate_subnet_ids)"),
+        ("[for o in x : upper(o.name)]", "x", "[for o in x : upper…"),
+    ],
+)
+def test_a_long_replacement_loses_what_stays_the_same(new, old, shown):
+    assert shortened(new, old, width=20) == shown
