@@ -1,4 +1,4 @@
-"""After any edits of the rules' examples, cached findings are those of a fresh check."""
+"""After any edits, cached findings are those of a fresh check. Those that an edit can't change are kept."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ def workspace_of(files):
     return workspace
 
 
-def published(workspace, cache):
-    path = ROOT + "main.tf"
+def published(workspace, cache, name="main.tf"):
+    path = ROOT + name
     module = workspace.module(path)
     found, unchecked = cache.check(workspace.tree(path), module, Settings())
     assert not unchecked
@@ -64,3 +64,75 @@ def test_edits_leave_nothing_stale(rule):
         files[path] = apply_edits(files[path], [edit])
         workspace.change(ROOT + path, edit)
         assert published(workspace, cache) == published(workspace_of(files), FindingCache(RULES)), files
+
+
+def replace_in(workspace, name, old, new):
+    text = workspace.tree(ROOT + name).text
+    workspace.change(ROOT + name, difference(text, text.replace(old, new)))
+
+
+MODULE = """
+variable "hosts" { type = list(object({ name = string })) }
+locals {
+  size = 1
+  ids  = [{ id = "a" }]
+}
+output "names" { value = var.hosts.*.name }
+output "ids" { value = local.ids.*.id }
+"""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "kept"),
+    [("size = 1", "size = 2", [True, True]), ('id = "a"', 'id = "b"', [True, False]), ("list(", "set(", [False, True])],
+)
+def test_only_the_readers_of_an_edit_are_checked_again(old, new, kept):
+    workspace = workspace_of({"main.tf": MODULE})
+    path = ROOT + "main.tf"
+    cache = FindingCache(RULES)
+    before, _ = cache.check(workspace.tree(path), workspace.module(path), Settings())
+    replace_in(workspace, "main.tf", old, new)
+    after, _ = cache.check(workspace.tree(path), workspace.module(path), Settings())
+    assert [first is second for (_, first), (_, second) in zip(before, after, strict=True)] == kept
+
+
+@pytest.mark.parametrize(
+    ("files", "name", "old", "new"),
+    [
+        pytest.param(
+            {"main.tf": MODULE + "locals { all = [var.hosts[*].name] }\n", "other.tf": "locals { a = 1 }\n"},
+            "other.tf",
+            "1",
+            "local.all[0]",
+            id="a new reader wants the nested list",
+        ),
+        pytest.param(
+            {
+                "main.tf": 'resource "terraform_data" "a" { count = local.n }\nlocals { a = terraform_data.a[0].id }\n',
+                "other.tf": 'variable "x" { default = 0 }\nvariable "y" { default = 0 }\nlocals { n = var.x }\n',
+            },
+            "other.tf",
+            "var.x",
+            "var.y",
+            id="another variable is to blame",
+        ),
+        pytest.param(
+            {
+                "main.tf": 'variable "x" {}\n',
+                "a.tftest.hcl": 'variables { x = ["a"] }\nrun "a" {\n  variables { y = "a-${var.x}" }\n}\n',
+            },
+            "a.tftest.hcl",
+            '["a"]',
+            '"a"',
+            id="a test file sets another value",
+        ),
+    ],
+)
+def test_an_edit_elsewhere_changes_a_finding(files, name, old, new):
+    checked = name if name.endswith(".hcl") else "main.tf"
+    workspace = workspace_of(files)
+    cache = FindingCache(RULES)
+    before = published(workspace, cache, checked)
+    replace_in(workspace, name, old, new)
+    fresh = workspace_of({**files, name: files[name].replace(old, new)})
+    assert before != published(workspace, cache, checked) == published(fresh, FindingCache(RULES), checked)

@@ -14,7 +14,17 @@ variable "hosts" { type = list(object({ name = string })) }
 resource "terraform_data" "single" {}
 resource "terraform_data" "three" { count = 3 }
 resource "terraform_data" "store" { input = var.hosts[*].name }
-locals { ids = terraform_data.three[*].id }
+resource "terraform_data" "keyed" { for_each = toset(["a"]) }
+variable "off" { default = false }
+resource "terraform_data" "off" { count = var.off ? 1 : 0 }
+variable "disks" {
+  type    = list(object({ size = number }))
+  default = null
+}
+locals {
+  ids   = terraform_data.three[*].id
+  names = [for host in var.hosts : host.name]
+}
 """
 
 
@@ -32,7 +42,11 @@ def findings(value, off=()):
         ("upper(local.ids)", "The value comes from the splat"),
         ("local.ids.name", "The value comes from the splat"),
         ('concat(local.ids, "a")', "The value comes from the splat"),
+        ("upper(local.names)", "The value comes from the `for`"),
+        ("terraform_data.off[0].id", "`var.off` is declared"),
         ("{ ids = local.ids }.name", None),
+        ("upper(terraform_data.three[0])", None),
+        ("count.index", None),
         ("upper(var.host)", None),
         ("upper(var.hosts[*].name)", None),
         ("upper(terraform_data.single)", None),
@@ -60,12 +74,36 @@ def test_name_that_may_be_unfinished(value, is_unfinished):
         ("var.hosts.*", "map-splat"),
         ("var.any ? var.host.port : 0", "fails-by-default"),
         ("terraform_data.three[0].idd", "wrong-instance-key"),
+        ("var.hosts[*].nmae", "splat-in-string"),
+        ("var.hosts[*].nmae", "bracketed-splat"),
+        ("var.hosts[*].nmae", "for-each-list"),
+        ('"a-${terraform_data.keyed[*].id}"', "splat-in-string"),
+        ("terraform_data.*.id[0]", "legacy-splat"),
     ],
 )
 def test_codes_that_it_never_had(value, other_code):
     """A comment or a baseline entry with a former code would hide the finding."""
     (finding,) = findings(value)
     assert other_code not in finding.former_codes
+
+
+@pytest.mark.parametrize(
+    ("value", "other_code"),
+    [("terraform_data.*.id[0]", "legacy-splat-index"), ("terraform_data.off[0].id", "wrong-instance-key")],
+)
+def test_codes_that_it_may_have_had(value, other_code):
+    (finding,) = findings(value)
+    assert other_code in finding.former_codes
+
+
+def test_a_former_code_that_is_off_hides_it():
+    assert findings("terraform_data.*.id", off=["legacy-splat"]) == ()
+
+
+def test_a_null_is_reported_at_the_first_use_whose_rule_is_on():
+    value = "[var.disks[*].size, length(var.disks)]"
+    assert [finding.code for finding in findings(value)] == ["nullable-list-splat"]
+    assert [finding.code for finding in findings(value, off=["nullable-list-splat"])] == ["fails-by-default"]
 
 
 @pytest.mark.parametrize(

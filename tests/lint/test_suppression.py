@@ -12,6 +12,8 @@ from tests.rules.support import findings_of
         ("splat-ls: ignore legacy-index", ["legacy-splat"]),
         ("splat-ls: ignore syntax-error, legacy-index", ["legacy-splat"]),
         ("splat-ls: ignore until the upgrade", []),
+        ("splat-ls: ignore[]", []),
+        ("splat-ls: see the manual", ["legacy-splat", "legacy-index"]),
         ("tflint-ignore: terraform_deprecated_index", []),
         ("tflint-ignore: terraform_unused_declarations", ["legacy-splat", "legacy-index"]),
     ],
@@ -34,3 +36,14 @@ def test_codes_without_brackets(comment, left):
 def test_mistakes(comment, warnings):
     comments = Suppressions(Document(comment), [rule.code for rule in RULES])
     assert [message for _, message in comments.mistakes()] == warnings
+
+
+def test_tflint_comments_only_silence_the_legacy_rules():
+    ((_, finding),) = findings_of({"main.tf": "locals { a = upper([]) } # tflint-ignore: all\n"})
+    assert finding.code == "type-mismatch"
+
+
+def test_a_comment_on_a_later_line_leaves_a_fix_safe():
+    text = "locals {\n  a = (var.a\n    .0) # splat-ls: ignore\n}\n"
+    ((_, finding),) = findings_of({"main.tf": text})
+    assert finding.safe_fix

@@ -64,6 +64,7 @@ def test_callers_in_different_modules_share_an_output():
             'resource "terraform_data" "r" {\nfor_each = { k = var.a }\ninput = each.value\n}',
             "terraform_data.r.k.input",
         ),
+        ("locals {\nbroken = 1 +\n}", "try(var.a, local.broken)"),
         (call("n", "b = var.a"), "module.n.b"),
         (call("n", "for_each = { k = var.a }", "b = each.value"), 'module.n["k"].b'),
     ],
@@ -121,3 +122,22 @@ def test_an_inner_call_with_unknown_keys_keeps_its_general_outputs():
     instance = module.by_default.single_output("p", "o")
     assert instance.member("fixed").data == 7
     assert not instance.member("a").is_wholly_known
+
+
+def test_an_argument_reaches_an_output_past_a_cycle_that_is_never_evaluated():
+    child = 'variable "a" {}\nlocals { a = try(var.a, local.a) }\noutput "o" { value = local.a }\n'
+    calls = call("p", "a = 1") + call("q", "a = 2")
+    assert by_default("[module.p.o, module.q.o]", calls, child) == "[1, 2]"
+
+
+@pytest.mark.parametrize("value", ["{ ids = local.ids }", "merge({ ids = local.ids }, var.a)"])
+def test_a_splat_inside_an_output_is_located_in_the_module(value):
+    child = f'variable "a" {{}}\nlocals {{\nsize = 1\nids = var.a[*].id\n}}\noutput "o" {{ value = {value} }}\n'
+    module = module_of({"main.tf": call("p") + "locals { x = module.p.o.ids }\n", "m/main.tf": child})
+    path, span = locate(module, module.value("local.x").provenance_within)
+    assert (path, child[span.start : span.end]) == ("m/main.tf", "var.a[*].id")
+
+
+def test_an_output_of_a_remote_module_is_located_at_its_call():
+    path, span = locate(module_of(call("p", source="example/remote/any")), "module.p.id")
+    assert (path, span.start) == ("main.tf", 0)

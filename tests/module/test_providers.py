@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.module.support import module_of
+from tests.rules.support import findings_of
 
 MODULE = """output "a" { value = [aws_eip.other.id, aws_eip.a.public_ip, aws_eip.a.publc_ip, aws_eip.a.vpc] }
 terraform {
@@ -59,6 +60,22 @@ def test_the_provider_argument_chooses_the_source():
 def test_the_lock_file_names_a_provider_by_its_source():
     lock = 'provider "registry.opentofu.org/hashicorp/aws" { version = "5.40.0" }'
     assert unknown_attributes('old = { source = "hashicorp/aws" }', "provider = old", lock) == IN_5
+
+
+def test_the_lock_file_and_a_provider_block_both_count():
+    lock = 'provider "registry.opentofu.org/hashicorp/aws" { version = "5.40.0" }'
+    files = {"main.tf": MODULE % ("", "") + 'provider "aws" { version = ">= 4" }\n', ".terraform.lock.hcl": lock}
+    assert [finding.message for _, finding in findings_of(files)] == ["`aws_eip.a` has no `publc_ip`"]
+
+
+def test_a_map_stays_a_map_in_an_older_version():
+    assert findings_of({"main.tf": MODULE % ('aws = "~> 2.0"', 'tags = { Name = "a" }')}) == []
+
+
+def test_a_typo_in_a_nested_block():
+    text = 'resource "aws_instance" "a" {}\noutput "a" { value = aws_instance.a.root_block_device[0].volume_sise }\n'
+    ((_, finding),) = findings_of({"main.tf": text})
+    assert finding.replacement == "aws_instance.a.root_block_device[0].volume_size"
 
 
 def test_google_beta_shares_a_table():
