@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
 
-from splat_ls.module.declaration import Repetition, called_name, owner_address
+from splat_ls.module.declaration import Repetition, owner_address
 from splat_ls.module.module import Module
-from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
+from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.semantic.defaults import missing_instance, reads_optional
+from splat_ls.semantic.defaults import missing_instance
 from splat_ls.semantic.error_site import ErrorSite, error_sites
 from splat_ls.semantic.messages import describe
 from splat_ls.semantic.readers import dependents
@@ -47,28 +47,36 @@ class CallProblem:
 
 def argument_problem(argument: AttributeContext, risk: Risk) -> CallProblem | None:
     """Returns the first failure of a kind that an argument of a module call is to blame for."""
-    module = argument.module
-    call = called_name(argument.placed)
-    child = module.child(call) if call else None
-    if call is None or child is None or not _has_risk(argument, risk, child):
+    child = argument.child
+    if child is None or not _has_risk(argument, risk, child):
         return None
-    called = module.by_default.called(call)
+    called = argument.by_default.called
     if called is None:
-        return None
-    name = argument.placed.attribute.name
-    for failure in _failures(child, called, f"var.{name}", risk):
-        without_argument = module.by_default.called(call, unknown=name)
+        return None  # The call has an override, whose arguments aren't read.
+    (call,) = argument.placed.blocks[0].labels
+    without_argument = _called(argument.module.by_default, call, unknown=argument.placed.attribute.name)
+    for failure in _failures(child, called, argument.child_variable, risk):
         if _is_to_blame(failure, risk, without_argument, child):
-            return failure.as_problem(for_any_input=module.called(call))
+            return failure.as_problem(for_any_input=_called(argument.module, call))
     return None
+
+
+def _called(caller: Module, call: str, unknown: str | None = None) -> Module:
+    """Like `Module.called`, for a call that another variant of the caller has already followed."""
+    called = caller.called(call, unknown)
+    assert called  # Variants only differ in their values.
+    return called
 
 
 # --------------------------------------------------------------------------------- risky arguments
 
 
 def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
+    """Returns whether an argument has a risky value in a plan with the caller's defaults."""
     variable = argument.child_variable
-    if child.declaration(variable) is None or not _may_have(risk, argument, child):
+    if child.declaration(variable) is None:
+        return False  # `source`, `count` and the like aren't passed on.
+    if not _may_have(risk, argument, child):
         return False
     planned = argument.by_default
     if planned.reach is not Tristate.YES:
@@ -77,16 +85,18 @@ def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
 
 
 def _may_have(risk: Risk, argument: AttributeContext, child: Module) -> bool:
+    """Rules out a risk by the argument's general inference, since evaluating the called module is slow."""
     value = argument.inference.value
-    variable = argument.child_variable
     if risk is Risk.OFF:
         may_be_switch = not value.type.kinds or bool(value.type.kinds & {Kind.BOOL, Kind.NUMBER})
         return may_be_switch or bool(value.provenance_within)
     if argument.inference.failures:
         return False  # It has a finding of its own: `topic = [x.id]` for a string.
     if risk is Risk.COMPUTED:
-        return value.computed_within is not Tristate.NO and bool(_readers(child, variable, risk))
-    return bool(value.provenance_within) and not child.value(variable).type.is_exact
+        return value.computed_within is not Tristate.NO
+    if child.value(argument.child_variable).type.is_exact:
+        return False  # The module's own findings cover every value of that type.
+    return bool(value.provenance_within)
 
 
 def _switches_off(value: Value, child: Module, variable: str) -> bool:
@@ -102,8 +112,7 @@ def _readers(child: Module, variable: str, risk: Risk) -> Sequence[PlacedAttribu
 
     def find() -> list[PlacedAttribute]:
         if risk is Risk.OFF:
-            readers = [AttributeContext(child, placed) for _, _, placed in dependents(child, variable)]
-            return [reader.placed for reader in readers if reader.inference.may_fail and reads_optional(reader)]
+            return [placed for _, _, placed in dependents(child, variable)]
         candidates = _instance_deciders(child) if risk is Risk.COMPUTED else _evaluated_attributes(child)
         return [placed for placed in candidates if variable in child.variables_read(placed)]
 
@@ -116,8 +125,8 @@ def _instance_deciders(module: Module) -> Sequence[PlacedAttribute]:
     def find() -> Iterator[PlacedAttribute]:
         for address in sorted(module.addresses):
             declaration = module.declaration(address)
-            if declaration is None or declaration.block.type not in REPEATED_BLOCKS:
-                continue
+            if declaration is None:
+                continue  # It's declared twice.
             if repetition_argument := declaration.placed(declaration.repetition.value):
                 yield repetition_argument
             if declaration.block.type == "module":
@@ -158,23 +167,24 @@ class _InnerFailure:
     """None if the attribute is only known after apply."""
     calls: tuple[str, ...] = ()
 
-    def attribute_in(self, called: Module | None) -> AttributeContext | None:
+    def attribute_in(self, called: Module) -> AttributeContext:
         """Returns the attribute as another variant of the called module evaluates it."""
         for call in self.calls:
-            called = called and called.called(call)
-        return AttributeContext(called, self.placed) if called else None
+            called = _called(called, call)
+        return AttributeContext(called, self.placed)
 
-    def recurs_in(self, called: Module | None) -> Failure | None:
-        attribute = self.attribute_in(called)
-        return self.site.recurs_in(attribute) if self.site and attribute else None
+    def recurs_in(self, called: Module) -> Failure | None:
+        assert self.site
+        return self.site.recurs_in(self.attribute_in(called))
 
-    def is_certain_in(self, called: Module | None) -> bool:
+    def is_certain_in(self, called: Module) -> bool:
         failure = self.recurs_in(called)
         return failure is not None and failure.is_certain
 
-    def as_problem(self, for_any_input: Module | None) -> CallProblem:
+    def as_problem(self, for_any_input: Module) -> CallProblem:
+        """`for_any_input` is the called module with the call's arguments, but without the caller's defaults."""
         path = "".join(f"module.{call}." for call in self.calls)
-        address = path + (owner_address(self.placed) or self.placed.attribute.name)
+        address = path + (owner_address(self.placed) or self.placed.blocks[0].type)  # `check` has no address.
         if self.site is None:
             return CallProblem(address, repetition=repetition_of(self.placed))
         always_fails = not self.calls and self.is_certain_in(for_any_input)  # An inner call may have no instances.
@@ -189,7 +199,7 @@ def _failures(child: Module, called: Module, variable: str, risk: Risk) -> list[
         if reader.reach is Tristate.NO:
             continue
         for failure in (*_own_failures(reader, risk), *_passed_on_failures(reader, risk)):
-            operand = failure.site and failure.site.failure.operand
+            operand = failure.site.failure.operand if failure.site else None
             distinct.setdefault((failure.placed, operand), failure)
     return list(distinct.values())
 
@@ -203,13 +213,13 @@ def _own_failures(reader: AttributeContext, risk: Risk) -> list[_InnerFailure]:
 
 def _passed_on_failures(argument: AttributeContext, risk: Risk) -> list[_InnerFailure]:
     """Returns the failures in the module that an attribute is an argument for. Switches aren't followed that far."""
-    call = called_name(argument.placed)
-    if call is None or risk is Risk.OFF:
+    child = argument.child
+    if child is None or risk is Risk.OFF or not _may_have(risk, argument, child):
         return []
-    child = argument.module.child(call)
-    called = argument.module.called(call)
-    if child is None or called is None or not _may_have(risk, argument, child):
+    called = argument.called
+    if called is None:
         return []
+    (call,) = argument.placed.blocks[0].labels
     variable = argument.child_variable
     all_variables = frozenset(f"var.{attribute.name}" for _, attribute in argument.placed.blocks[0].attributes)
     find = partial(_failures, child, called, variable, risk)
@@ -236,11 +246,10 @@ def _has_wrong_type(site: ErrorSite) -> bool:
     return not guard.is_caught and guard.undecided <= {GuardKind.BLOCK, GuardKind.ELEMENT}
 
 
-def _is_to_blame(failure: _InnerFailure, risk: Risk, without_argument: Module | None, child: Module) -> bool:
+def _is_to_blame(failure: _InnerFailure, risk: Risk, without_argument: Module, child: Module) -> bool:
     """Returns whether a failure goes away once only the declared type of an argument is known."""
     if risk is Risk.COMPUTED:
-        attribute = failure.attribute_in(without_argument)
-        return attribute is not None and not _has_unknown_instances(attribute)
+        return not _has_unknown_instances(failure.attribute_in(without_argument))
     if risk is Risk.UNTYPED:
         return failure.recurs_in(without_argument) is None
     # If the module also fails with its own defaults, the finding belongs there.

@@ -119,6 +119,7 @@ def derives_from_mistake(context: Context) -> bool:
 
 
 def _reported_mistake(context: Context) -> Cause | None:
+    """Returns a node as a cause if a rule reports it by its form, so that its uses need no findings."""
     if context.consuming_loop and is_loop_over_object(context.outer.parent):
         return Cause(CauseKind.REPORTED, context, ANY_VALUE)
     if _has_wrong_shape(context):
@@ -127,6 +128,7 @@ def _reported_mistake(context: Context) -> Cause | None:
 
 
 def _has_wrong_shape(context: Context) -> bool:
+    """Returns whether a node is like `a + b` of lists, `map[*].id`, `counted.id`, `[x[*].id]` or `length(enabled)`."""
     if isinstance(context.node, Binary) and context.node.operator == "+":
         return context.value().error is not None  # `list + list` fails, but still counts as a number.
     if any(map_use(splat) is MapUse.MISTAKE for splat in splats(context)):
@@ -151,15 +153,16 @@ def _in_called_module(site: ErrorSite) -> Cause | None:
     return _reported_mistake(splat)
 
 
-def _are_local(module: Module | None, calls: Sequence[str]) -> bool:
+def _are_local(module: Module, calls: Sequence[str]) -> bool:
     """Returns whether a chain of calls stays within the user's own code."""
     for name in calls:
-        if module is None:
+        child = module.child(name)
+        assert child  # The value has come from there.
+        sources = {call.name: call.source for call in module.sources.index.calls()}
+        if local_path(sources[name]) is None:
             return False
-        if not any(call.name == name and local_path(call.source) for call in module.sources.index.calls()):
-            return False
-        module = module.child(name)
-    return module is not None
+        module = child
+    return True
 
 
 def _swapped_variables(source: Context) -> Cause | None:
@@ -199,7 +202,7 @@ def _with_swapped_names(loop: For | TemplateFor, text: str) -> str:
 
 def _one_object(context: Context) -> Cause | None:
     """Suspects the `for_each = var.disk` of a `dynamic` block, and `var.on ? var.disk : {}`."""
-    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic":
+    if not context.is_dynamic_for_each:
         return None
     context = context.unwrapped
     text_of = context.placed.text_of
@@ -220,7 +223,7 @@ def _one_object(context: Context) -> Cause | None:
 
 def _placeholder(context: Context) -> Cause | None:
     """Suspects the `for_each = var.disk == null ? [] : [1]` of a `dynamic` block that reads `disk.value.size`."""
-    if not context.is_for_each or context.placed.blocks[-1].type != "dynamic":
+    if not context.is_dynamic_for_each:
         return None
     match context.unwrapped.node:
         case Conditional(yes=Tuple(items=(Number() as item,))) | Conditional(no=Tuple(items=(Number() as item,))):

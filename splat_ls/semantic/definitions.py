@@ -49,7 +49,7 @@ def iterations(context: Context) -> Iterator[Iteration]:
 def binding_iteration(context: Context) -> Iteration | None:
     """Returns the iteration that binds the name that a node starts with, such as the `each` of `each.value.id`."""
     match context.node:
-        case Variable(name=name) | Traversal(source=Variable(name=name)) if name == "each" or context.binds(name):
+        case Variable(name=name) | Traversal(source=Variable(name=name)):
             return next((iteration for iteration in iterations(context) if name in iteration.names), None)
     return None
 
@@ -60,7 +60,7 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Con
     if placed is None or placed.attribute.value is None or not is_linted(declaration.path):
         return None
     if declaration.block.type == "locals":
-        placed = replace(placed, start=declaration.start)
+        placed = replace(placed, start=declaration.start)  # A fix can edit a local, so its position has to be right.
     return AttributeContext(module, placed).root.unwrapped
 
 

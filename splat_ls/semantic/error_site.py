@@ -12,7 +12,7 @@ from splat_ls.semantic.references import whole_block
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.semantic.typos import attribute_names, is_typo
 from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Expression, Step, Traversal, children, unwrap
+from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Step, Traversal, children, unwrap
 from splat_ls.text.span import RelOffset
 from splat_ls.value.failure import Demand, Failure, FailureKind
 from splat_ls.value.guard import GuardKind
@@ -101,13 +101,10 @@ class ErrorSite:
     @property
     def repeated_block(self) -> Declaration | None:
         """The block whose instances the operand takes as a list, like a splat: `one(x).id`, `element(x, 0)`."""
-        node = self.context.node
-        if self.step and isinstance(node, Traversal):
-            node = unwrap(node.source)
-        if isinstance(node, Call) and node.name == "one" and node.arguments:
-            node = node.arguments[0]
-        if not isinstance(node, Expression):
-            return None
+        node = unwrap(self.position[0].source) if self.step else self.context.expression
+        match node:
+            case Call(name="one", arguments=(instances,)):
+                node = instances
         block = whole_block(self.context, node)
         if block is None or block.repetition is Repetition.SINGLE:
             return None
@@ -145,7 +142,7 @@ class ErrorSite:
     def recurs_in(self, attribute: AttributeContext) -> Failure | None:
         """Returns the failure of the same operand in another inference of the attribute."""
         for failure in attribute.inference.failures:
-            if failure.operand is self.failure.operand and failure.node is self.failure.node:
+            if failure.operation == self.failure.operation:
                 return failure
         return None
 

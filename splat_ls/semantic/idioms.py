@@ -22,12 +22,12 @@ def is_idiom(splat: Splat) -> bool:
         return True
     if splat.site.each_steps:
         return False  # Only a bare `x[*]` is the idiom in a loop, not `x[*].id`.
-    if context.is_for_each:
-        return context.placed.blocks[-1].type == "dynamic"
-    return context.consuming_loop is not None
+    return context.is_dynamic_for_each or context.consuming_loop is not None
 
 
 def is_in_empty_join(context: Context) -> bool:
     """Returns whether a node is in `join("", …)`, the idiom for one optional instance."""
-    call = context.consumer
-    return isinstance(call, Call) and call.name == "join" and literal_text(call.arguments[0]) == ""
+    match context.consumer:
+        case Call(name="join", arguments=(separator, *_)):
+            return literal_text(separator) == ""
+    return False

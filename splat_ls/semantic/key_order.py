@@ -99,7 +99,7 @@ def key_list(module: Module, block: Declaration) -> KeyList | None:
         case _:
             return None
     # `toset(var.zones)` has no order to keep if `zones` is a set, or may be one.
-    kinds = keys.source.value().type.kinds or keys.source.by_default.value().type.kinds
+    kinds = keys.source.likely_kinds
     if kinds and kinds <= ARRAYS:
         return keys
     return None
@@ -111,7 +111,7 @@ def has_sorted_keys(module: Module, block: Declaration) -> bool:
     if source is None:
         return False
     match source.node:
-        case Call(name="toset", arguments=(items,)) if source.value(items).is_wholly_known:
+        case Call(name="toset", arguments=(items,)):
             written = [member.data for member in source.value(items).members]
         case Object(items=pairs):
             written = [key_name(pair) for pair in pairs]
@@ -139,6 +139,7 @@ def shows_order(context: Context) -> bool:
 
 
 def _keeps_order(use: Context) -> bool:
+    """Returns whether a list's consumer gives a result whose elements are in the same order."""
     if _is_indexed(use):
         return False
     match use.consumer:
@@ -166,8 +167,10 @@ def _is_indexed(use: Context) -> bool:
 
 
 def _takes_position(use: Context, start: Context) -> bool:
-    if use.attribute is not start.attribute and _is_indexed(use):
-        return True
+    """Returns whether a final use of the list at `start` depends on the positions of its elements."""
+    is_reader = use.attribute is not start.attribute
+    if is_reader and _is_indexed(use):
+        return True  # `local.ids[0]`. In the list itself, `local.sites[*].tags["Name"]` picks no element.
     if loop := use.consuming_loop:
         return loop.key_name is not None  # `{ for i, id in ids : var.zones[i] => id }`
     match use.consumer:
@@ -190,7 +193,7 @@ def _is_paired(use: Context) -> bool:
 
 def _is_sorted_by_key(context: Context) -> bool:
     """Returns whether a list has the order of `values`, as the `keys(x)` of `zipmap(keys(x), …)` does."""
-    node = through_locals(context).node
-    if isinstance(node, Traversal):
-        node = node.source
-    return isinstance(node, Call) and node.name in ("keys", "sort", "values")
+    match through_locals(context).node:
+        case Call(name=name) | Traversal(source=Call(name=name)):
+            return name in ("keys", "sort", "values")
+    return False

@@ -221,5 +221,5 @@ def _builds_numeric_keys(for_each: Context) -> bool:
 def _may_be_number(key: Context) -> bool:
     if isinstance(key.node, Call) and key.node.name == "format":
         return any(_may_be_number(key.inside(argument)) for argument in key.node.arguments)  # `format("%d", i)`
-    kinds = key.value().type.kinds or key.by_default.value().type.kinds
+    kinds = key.likely_kinds
     return not kinds or Kind.NUMBER in kinds

@@ -90,8 +90,6 @@ def describe(site: ErrorSite) -> str:
             return f"{operand} is null"
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
-        case FailureKind.ELEMENT, _:
-            return f"{operand} has no such key"
         case _, Call(name="one"):
             return "`one` takes at most one element, but there are several"
         case _, Call(name=name):

@@ -20,7 +20,7 @@ def may_splat_null(splat: Splat) -> bool:
     """Returns whether the source is a list that's null unless a caller sets it, and nothing allows for that."""
     source = splat.source_value
     context = splat.context
-    if not source.is_sequence or source.null is Nullness.NEVER or context.enclosing_try:
+    if not source.is_sequence or context.enclosing_try:
         return False
     failures = [failure for failure in failures_at(context) if failure.operand is splat.star]
     if any(failure.is_certain for failure in failures):
@@ -56,7 +56,10 @@ class NullUse:
 
 
 def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
-    """Yields the uses in a module that fail because of the same default as this one, in a fixed order."""
+    """Yields the uses in a module that fail because of the same variable's default, in a fixed order.
+
+    It yields none for a use that stands alone, such as one in a test file, which sets its own variables.
+    """
     module = use.context.module
     path = resolved_path(module, use.collection)
     # Only `var.a.b` means the same everywhere, unlike `each.value.b`.
@@ -64,7 +67,6 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
     is_variable = root == canonical(module, Variable(0, 0, "var")) and all(isinstance(step, str) for step in steps)
     is_in_test = use.context.placed.blocks[0].type in ("run", "variables")
     if not is_variable or is_in_test:
-        yield use
         return
     for _, _, placed in dependents(module, f"var.{steps[0]}"):
         for other in _null_uses(AttributeContext(module, placed)):

@@ -30,7 +30,9 @@ def is_loop_over_object(context: Context) -> bool:
     node = context.node
     if not isinstance(node, For) or not is_one_object(context.value(node.source)):
         return False
-    return is_over_one_value(node, context.scope) and from_for(node, context.source_text, context.scope) is not None
+    if not is_over_one_value(node, context.scope):
+        return False  # In `{ web = { port = 80 } }`, it's the members that have the attribute.
+    return from_for(node, context.source_text, context.scope) is not None  # The loop only reads that attribute.
 
 
 def enabled_block_as_list(context: Context) -> Declaration | None:
