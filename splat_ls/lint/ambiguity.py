@@ -15,7 +15,6 @@ from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,
     Conditional,
-    IndexStep,
     ObjectItem,
     Tuple,
     key_name,
@@ -54,7 +53,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
                 return True  # `format("CN=%s", …)`
             case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
                 return True  # `{ subnet_id = x[*].id }`
-            case None if is_opaque(use) and not use.is_for_each and _is_singular(use.placed.attribute.name):
+            case None if is_opaque(use) and _is_singular(use.placed.attribute.name):
                 return True  # `password = …`
     return False
 
@@ -64,6 +63,7 @@ def _is_one_of_results(use: Context) -> bool:
 
 
 def _is_singular(name: str) -> bool:
+    """Returns whether a name is like `password`, `address` or `status`, not `ids` or `allow_list`."""
     return name.endswith(("ss", "us")) or not name.endswith(("s", "list"))
 
 
@@ -73,27 +73,37 @@ def _may_lack_key(before: Context, after: Context) -> bool:
     if isinstance(before.node, Tuple) and len(before.node.items) == 1:
         bracketed = before.inside(before.node.items[0])
     reference = block_reference(bracketed or before)
-    new = after.value()
-    if reference is None or reference.block.repetition is not Repetition.FOR_EACH or block_reference(after):
+    if reference is None or reference.block.repetition is not Repetition.FOR_EACH:
         return False
-    if not new.is_collection:
-        return False
-    if bracketed and any(iterations(before)):
+    if block_reference(after) or not after.value().is_collection:
+        return False  # The fix picks an instance, or joins them all into one value.
+
+    is_repeated = any(iterations(before))
+    if bracketed and is_repeated:
         return True  # `pool_ids = [x.id]` may mean `[x[each.value.pool].id]`.
-    parameter = parameter_for(after)
-    if after.consuming_loop or (parameter and parameter.type.kinds & SEQUENCES):
-        return False  # `join(",", x.id)`
-    if new.each.is_primitive and expectation(after.module, after.placed).type.kinds & SEQUENCES and not after.consumer:
-        return False  # `subnet_ids = x.id`
-    if any(iterations(before)):
+    if _needs_all_instances(after):
+        return False
+    if is_repeated:
         return True  # `subnets = module.net[*].subnets` may mean `module.net[each.value.net].subnets`.
     return isinstance(reference.key, AttributeStep) and before.consumer is not None  # `{ name = x.name }`
+
+
+def _needs_all_instances(use: Context) -> bool:
+    """Returns whether the use of a block's attribute takes a list, which suggests that no single instance is meant."""
+    if use.consuming_loop:
+        return True
+    if parameter := parameter_for(use):
+        return bool(parameter.type.kinds & SEQUENCES)  # `join(",", x.id)`
+    if use.consumer:
+        return False
+    takes_list = bool(expectation(use.module, use.placed).type.kinds & SEQUENCES)
+    return takes_list and use.value().each.is_primitive  # `subnet_ids = x.id`
 
 
 def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
     """Returns whether a fix writes `x[zone]` in `for zone, … : [for child in … : x.id]`, where `child` may be meant."""
     reference = block_reference(after)
-    if reference is None or not isinstance(reference.key, IndexStep):
+    if reference is None:
         return False
     names = [name for loop in after.enclosing_loops[:-1] for name in loop.names]
     return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)

@@ -38,7 +38,8 @@ def try_fix(subject: Context, fix: Fix) -> Trial | None:
         return None
     masked = attribute.edited([*omissions, TextEdit(before.span(), ANY_VALUE)])
 
-    shift = _growth(edit for edit in omissions if edit.span.end <= before.span().start)
+    earlier_omissions = [edit for edit in omissions if edit.span.end <= before.span().start]
+    shift = _growth(earlier_omissions)
     new_span = Span(before.span().start, before.span().end + _growth(edits)).shifted(shift)
     after = fixed.expression_at(new_span) or fixed.root
     return Trial(before.unwrapped, after, masked)
@@ -71,4 +72,5 @@ def _omit_other_items(context: Context) -> Iterator[TextEdit]:
 
 
 def _growth(edits: Iterable[TextEdit]) -> int:
+    """Returns how much longer some edits make a text."""
     return sum(len(edit.text) - (edit.span.end - edit.span.start) for edit in edits)

@@ -76,8 +76,6 @@ def _gaps(section: Section) -> Iterator[Span]:
 
 def _first_splat(code: str) -> RelOffset | None:
     """Returns the offset of the first `.*` or `[*` that isn't part of a string or comment."""
-    if "*" not in code:
-        return None
     previous = INVALID
     for token in lex(code, lenient=True):
         is_unclosed = previous == "LBRACK" and token.text == "*"
