@@ -40,7 +40,7 @@ def _lists_instances(items: Sequence[Context]) -> bool:
 
 
 def _flat_lists(context: Context, items: Sequence[Context]) -> Iterator[Fix | None]:
-    if len(items) > 1 and all(item.value().type.kinds for item in items):
+    if all(item.value().type.kinds for item in items):
         yield replace_node(context, f"concat({', '.join(_lists(items))})")
     # This keeps comments, takes sets, and works whether or not an item of unknown type is a list.
     yield replace_node(context, f"flatten({context.text})")

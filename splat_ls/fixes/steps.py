@@ -67,7 +67,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     collection = prefix(node, at)
     code = context.placed.text_of(collection)
     if site.name == "*":
-        yield replace_node(context, "[*]", site.step)
+        yield replace_node(context, "[*]", site.step)  # `list["*"]`
         return
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
@@ -88,7 +88,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if site.failure.actual.length == 1:
             yield replace_node(context, f"{code}[0]{steps}")
         if Kind.SET in site.failure.actual.type.kinds:
-            yield replace_node(context, f"one({every})")
+            yield replace_node(context, f"one({every})")  # A set has no first element.
     yield first_element(context, collection, steps)
 
 

@@ -109,9 +109,10 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
 
 
 def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
+    """Words a finding for a hover, with the code that explains or repairs it."""
     sentence = finding.message
     if finding.code == "map-splat":
-        sentence = _map_sentence(subject, fails=fails) or sentence
+        sentence = _map_sentence(subject, fails=fails)
     if fails:
         sentence = f"Fails: {as_clause(sentence)}"
 
@@ -124,11 +125,9 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
     return Mistake(f"{sentence}. Probably meant:", code=_as_for(subject, finding.fixes[0]), finding=finding)
 
 
-def _map_sentence(subject: Context, *, fails: bool) -> str | None:
+def _map_sentence(subject: Context, *, fails: bool) -> str:
     """Returns a shorter sentence than the finding's, which editors show in the same popup."""
-    splat = next((splat for splat in splats(subject) if splat.role is Role.MAP), None)
-    if splat is None:
-        return None
+    splat = next(splat for splat in splats(subject) if splat.role is Role.MAP)
     source = splat.source_value
     kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
     sentence = f"{source_phrase(splat)} is {kind}"
