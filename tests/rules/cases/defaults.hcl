@@ -359,3 +359,21 @@ locals {
 
 locals { a = ["id-${terraform_data.off[0].id}", "b"] }
 #>                  ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+
+### A number that the variable's own validation rejects is never planned either
+variable "n" {
+  default = 0
+  validation {
+    condition     = var.n > 0
+    error_message = "Set it."
+  }
+}
+resource "terraform_data" "this" { count = var.n }
+locals { a = terraform_data.this[0].id }
+
+### The variable to blame is found past a cycle that's never evaluated
+locals { n = var.off ? 1 : try(0, local.n) }
+resource "terraform_data" "this" { count = local.n }
+locals { a = terraform_data.this[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> unsafe: Use `try(terraform_data.this[0].id, null)`
