@@ -151,3 +151,9 @@ def test_the_name_at_the_cursor_is_replaced(typed: str) -> None:
 def test_attributes_of_a_default():
     _, found = completion('variable "sites" { default = [{ size = 1 }] }\nlocals { a = var.sites[*].$0')
     assert found.types == {"size": "number"}
+
+
+def test_a_declared_type_wins_over_the_default():
+    variable = 'variable "sites" {\n  type = list(map(number))\n  default = [{ size = 1 }]\n}\n'
+    _, found = completion(variable + "locals { a = var.sites[*].$0")
+    assert found.types == {}

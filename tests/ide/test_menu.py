@@ -2,6 +2,9 @@
 
 import pytest
 
+from splat_ls.ide.code_actions import FIX_ALL, actions
+from splat_ls.text.span import Span
+from tests.module.support import module_of
 from tests.server.editor import Editor
 
 HOSTS = """
@@ -56,6 +59,11 @@ def test_fix_all_is_not_in_the_menu(menu):
     assert menu("var.hosts.*.name", "$01") == []
 
 
+def test_fix_all_is_not_offered_without_edits():
+    module = module_of(HOSTS)
+    assert actions("main.tf", module.files["main.tf"], module, [], Span(0, 0), only=[FIX_ALL]) == []
+
+
 def test_the_ignore_comment_goes_at_the_end_of_the_line(tmp_path):
     text = HOSTS + "locals { names = var.hosts.*.name }"
     file = Editor(tmp_path).open("main.tf", text)
@@ -76,7 +84,7 @@ def test_the_ignore_comment_for_a_heredoc_goes_above_it(tmp_path, newline):
     [
         (["[for row in local.rows : row.ip]"], ["Use `flatten(…)` where `local.rows` is defined"]),
         (["[for row in local.rows : row.ip]", "length(local.rows)"], []),
-        (["[for row in local.rows : row[0].ip][0]", "upper(local.rows[0][0].ip)", "keys(local.rows[0])"], []),
+        (["[for row in local.rows : row.ip]", "[for row in local.rows : length(row)]"], []),
     ],
 )
 def test_the_fix_of_a_cause_is_only_preferred_if_it_is_harmless(tmp_path, outputs, preferred):
@@ -84,8 +92,15 @@ def test_the_fix_of_a_cause_is_only_preferred_if_it_is_harmless(tmp_path, output
     editor.open("locals.tf", HOSTS + "locals { rows = [for host in var.hosts : [for ip in host.ips : { ip = ip }]] }\n")
     text = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(outputs))
     use = editor.open("main.tf", text)
-    cursor = text.index("row.ip") if "row.ip" in text else text.rindex("local")
-    assert [action["title"] for action in use.actions(cursor) if action.get("isPreferred")] == preferred
+    assert [action["title"] for action in use.actions(text.index("row.ip")) if action.get("isPreferred")] == preferred
+
+
+def test_only_one_of_the_fixes_at_the_cause_and_at_the_use_is_preferred(tmp_path):
+    editor = Editor(tmp_path)
+    editor.open("locals.tf", HOSTS + "locals { ips = [for host in var.hosts : host.ips] }\n")
+    use = editor.open("main.tf", 'output "ips" { value = join(",", local.ips) }\n')
+    preferred = [action["title"] for action in use.actions(use.text.index("local")) if action.get("isPreferred")]
+    assert preferred == ["Use `flatten(local.ips)`"]
 
 
 def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):

@@ -83,3 +83,7 @@ def test_overrides_decide_how_often_a_block_is_repeated(
 def test_linted_files_are_those_in_hcl() -> None:
     files = {"a.tf": "", "b.tofu": "", "b.tf": "", "c.tf.json": "{}", "d.tftest.hcl": ""}
     assert list(module_of(files, tool=Tool.OPENTOFU).files) == ["a.tf", "b.tofu"]
+
+
+def test_both_engines_may_read_a_test_file_that_has_a_twin():
+    assert tool_of("a.tftest.hcl", ["a.tftest.hcl", "a.tofutest.hcl"]) is Tool.EITHER

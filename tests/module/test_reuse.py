@@ -41,9 +41,9 @@ def test_interface_for_callers(old, new, is_same):
     assert (edited(module, old, new).interface == module.interface) is is_same
 
 
-def test_a_blank_line_in_an_object_is_no_change_for_callers():
+def test_a_comment_line_in_an_object_is_no_change_for_callers():
     module = module_of(TEXT)
-    assert edited(module, "[1, 2]", "{\na = 1\n}").interface == edited(module, "[1, 2]", "{\n\na = 1\n}").interface
+    assert edited(module, "[1, 2]", "{\na = 1\n}").interface == edited(module, "[1, 2]", "{\n# a\na = 1\n}").interface
 
 
 def test_trial_leaves_an_attribute_with_the_same_text_alone():

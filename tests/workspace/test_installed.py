@@ -87,6 +87,14 @@ def test_the_version_has_to_match(tmp_path, constraint, version, expected):
     assert findings(tmp_path) == expected
 
 
+def test_a_mistake_in_an_installed_module_is_reported_at_its_use(tmp_path):
+    code = 'resource "terraform_data" "a" { for_each = { a = 1 } }\noutput "all" { value = terraform_data.a[*] }\n'
+    install(tmp_path, record(), code=code)
+    use = 'output "wrong" { value = module.net.all[0].id }\n'
+    write(tmp_path, {"main.tf": use + call() + 'module "own" { source = "./own" }\n', "own/main.tf": ""})
+    assert findings(tmp_path) == FOUND
+
+
 def test_a_deleted_copy_is_unknown(tmp_path):
     write(tmp_path, {"main.tf": MISTAKE + call(), MANIFEST: json.dumps({"Modules": [record()]})})
     assert check(tmp_path).startswith("No findings")

@@ -484,3 +484,31 @@ resource "terraform_data" "this" {
 ### `count` can't read its own index
 resource "terraform_data" "this" { count = count.index }
 #>                                         ^^^^^^^^^^^ error wrong-instance-key: `count.index` can't be used in `count` itself
+
+### A `dynamic` block has no `each.key`
+resource "terraform_data" "some" { for_each = var.on ? var.sites : {} }
+resource "other_thing" "this" {
+  dynamic "site" {
+    for_each = var.sites
+    content { name = upper(terraform_data.some.id) }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.some` uses `for_each`, so it needs a key
+  }
+}
+
+### The key of the `for_each` is neither the position nor the element
+resource "terraform_data" "this" {
+  for_each = { for i, name in var.names : name => 1 }
+  input    = count.index
+#>           ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> unsafe: Use `index(var.names, each.key)`
+}
+
+### With a list in each instance, `join("", …)` may mean the block's own
+resource "other_thing" "this" {
+  count = 2
+  name  = join("", other_thing.two.names)
+#>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[count.index].names`
+#> unsafe: Use `other_thing.two[*].names`
+#> guess: Use `other_thing.two[0].names` (only the first)
+}

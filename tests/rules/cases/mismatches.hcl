@@ -387,3 +387,7 @@ locals { a = "${var.hosts[*].name} are up" }
 #>              ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 #> unsafe: Use `join(", ", var.hosts[*].name)`
 #> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+
+### A string has no index, and isn't a map
+locals { a = var.name[0] }
+#>           ^^^^^^^^^^^ error type-mismatch: `var.name` is a string, so it has no `[0]`
