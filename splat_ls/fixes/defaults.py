@@ -11,7 +11,7 @@ from splat_ls.semantic.context import Context
 from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
 from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import BlockReference, canonical, prefix
-from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.semantic.splats import Splat, plain_splat, splats
 from splat_ls.semantic.switches import has_at_most_one, is_switch
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, ObjectItem, Template, Traversal, Tuple, Unary, walk
 from splat_ls.text.span import Span
@@ -95,26 +95,34 @@ def _spans_of_instance(whole: Context, reference: BlockReference) -> Iterator[Sp
 
 
 def _with_coalesce(use: NullUse) -> Fix | None:
+    """Returns the fix that takes an empty collection for null in one use."""
     context = use.context
     if not use.is_splat:
         empty = "{}" if context.value().is_map else "[]"
         return replace_node(context, f"coalesce({context.text}, {empty})")
 
     splat = next(splat for splat in splats(context) if splat.site.source.end == use.collection.end)
+    if splat.site.outer:
+        return _with_inner_coalesce(splat)
+    source = f"coalesce({splat.source_code}, [])"
     match splat.site.rest:
+        case ():
+            return replace_node(context, f"{source}[*]{splat.each_code}")
         case (IndexStep(), *_):
             return None  # `var.disks.*.size[0]` fails for an empty list, too.
+    return replace_node(context, source, use.collection)  # The `.*` of `var.disks.*.size[*]` has to stay.
+
+
+def _with_inner_coalesce(splat: Splat) -> Fix | None:
+    """Returns the fix for `var.pools[*].taints[*].key`. No call fits in there, so the outer splat becomes a loop."""
+    context = splat.context
     outer = splat.site.outer
-    rest = splat.steps_code(splat.site.marker + 1)
-    if outer is None and splat.site.rest:
-        return replace_node(context, f"coalesce({splat.source_code}, [])", use.collection)  # `.*.size[*]` has to stay.
-    if outer is None:
-        return replace_node(context, f"coalesce({splat.source_code}, [])[*]{rest}")
-    if outer.outer is not None:
-        return None
-    # `coalesce` can't be inserted into `var.pools[*].taints[*].key`, so the outer splat becomes a loop.
+    assert outer
+    if outer.outer:
+        return None  # `var.pools[*].gpu[*].taints[*]` would need two loops.
+    if splat.site.rest:
+        return None  # With `[*]`, the last step of `var.pools[*].taints.*.key[0]` would apply to each element.
     name = element_name(context)
     path = splat.steps_code(splat.site.start, splat.site.marker)
-    return replace_node(
-        context, f"[for {name} in {context.placed.text_of(outer.source)} : coalesce({name}{path}, [])[*]{rest}]"
-    )
+    body = f"coalesce({name}{path}, [])[*]{splat.each_code}"
+    return replace_node(context, f"[for {name} in {context.placed.text_of(outer.source)} : {body}]")

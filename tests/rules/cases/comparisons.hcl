@@ -59,4 +59,3 @@ locals { a = var.host.prot + var.names }
 #>           ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `prot`
 #> unsafe: Use `var.host.port`
 #>                           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.host.prot, var.names)`

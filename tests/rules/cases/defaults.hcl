@@ -327,7 +327,6 @@ locals { a = var.pools[*].taints.*.key[*] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
 #> unsafe: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
-#> unsafe: Use `[for o in var.pools : coalesce(o.taints, [])[*].key[*]]`
 
 variable "pools" { type = list(object({ gpu = optional(object({ taints = optional(list(string)) })) })) }
 locals { a = var.pools[*].gpu[*].taints[*] }

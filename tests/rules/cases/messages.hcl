@@ -208,7 +208,7 @@ locals { a = lookup(var.name, "a", "") }
 
 locals { a = lookup(var.tags, "a", []) }
 #>                                 ^^ error type-mismatch: The default of `lookup` must be a string, not a list
-#> unsafe: Use `lookup(var.tags, "a", []...)`
+#> guess: Use `[for o in [] : lookup(var.tags, "a", o)]` (for each element)
 
 ### An index, an output with a type, and a map
 locals { a = var.names[var.ports] }
