@@ -125,11 +125,17 @@ def _noun(type_: Type) -> str:
     """People call a tuple a list, and an object with arbitrary keys a map."""
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
         return str(type_.kind.value)
-    nouns = {_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds}
-    return " or ".join(sorted(nouns)) or "value"
+    nouns = sorted({_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds})
+    match nouns:
+        case []:
+            return "value"
+        case [noun]:
+            return str(noun)
+    return f"{', '.join(nouns[:-1])} or {nouns[-1]}"
 
 
 def _describe_step(site: ErrorSite) -> str:
+    """Returns the sentence for an attribute or index that a value doesn't have."""
     failure = site.failure
     node, at = site.position
     step = as_code(site.name or equivalent_steps(node, site.context.source_text, at, at + 1))
@@ -152,7 +158,7 @@ def _describe_step(site: ErrorSite) -> str:
 
     splat = site.splat
     if splat and splat.role is not Role.LIST:
-        return f"{as_code(splat.source_text)} has no {step}"
+        return f"{as_code(splat.source_text)} has no {step}"  # `var.host[*].nmae` has no elements to speak of.
     is_mixed = splat and any(member.names != failure.actual.names for member in splat.source_value.members)
     if is_mixed or not failure.is_uniform:
         return f"An element has no {step}"
@@ -169,6 +175,7 @@ def _path_before_step(site: ErrorSite) -> str:
 
 
 def _describe_mismatch(site: ErrorSite) -> str:
+    """Returns the sentence for an operand of the wrong type."""
     failure = site.failure
     context = site.context
     if failure.expected is None:
@@ -190,20 +197,33 @@ def _describe_mismatch(site: ErrorSite) -> str:
         return f"Can't insert {actual} into a string"
     if is_assigned_block(context):
         return f"{as_code(context.placed.attribute.name)} takes no object. A nested block is written without `=`"
-    is_added = isinstance(context.consumer, Binary) and context.consumer.operator == "+"
-    if is_added and failure.actual.type.kind is not Kind.BOOL:
+    if _is_meant_to_be_joined(context, failure.actual):
         return f"`+` can't join {_noun(failure.actual.type)}s"
 
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
             return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
+        if failure.expected.element == UNTYPED and _is_same_collection(failure.expected, failure.actual.type):
+            return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
             expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
-        takes_any_elements = failure.expected.element == UNTYPED and _noun(failure.actual.type) in expected
-        if actual == expected or takes_any_elements:
-            return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
     return f"{_requirement(context)} {expected}, not {actual}"
+
+
+def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
+    """Returns whether `+` is used to concatenate, as in `"a" + name` or `ids + more`, but not `ports + 1`."""
+    match operand.consumer:
+        case Binary(operator="+", left=left, right=right):
+            other = operand.outer.parent.value(right if left is operand.outer.node else left)
+            adds_number = value.is_collection and other.type.kind is Kind.NUMBER and other.error is None
+            return not adds_number and value.type.kind is not Kind.BOOL
+    return False
+
+
+def _is_same_collection(first: Type, second: Type) -> bool:
+    """Returns whether two types can both be sequences, or both maps."""
+    return any(first.kinds & kinds and second.kinds & kinds for kinds in (SEQUENCES, MAPS))
 
 
 def _requirement(context: Context) -> str:
@@ -235,8 +255,7 @@ def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bo
     """Returns the expected and the actual type, just deep enough to show the difference."""
     wanted = a_kind(expected)
     given = a_kind(actual.type)
-    is_same_collection = any(expected.kinds & kinds and actual.type.kinds & kinds for kinds in (SEQUENCES, MAPS))
-    if not is_same_collection:
+    if not _is_same_collection(expected, actual.type):
         return wanted, given
     if name := missing_attribute(actual, expected):
         return f"{wanted} with {as_code(name)}", f"{given} without it"

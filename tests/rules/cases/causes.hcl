@@ -201,7 +201,7 @@ resource "other_thing" "this" {
   dynamic "disk" {
     for_each = var.on ? [1] : []
     content { size = length(disk.value) }
-#>                          ^^^^^^^^^^ error type-mismatch: `length` takes a list or map or string, not a number
+#>                          ^^^^^^^^^^ error type-mismatch: `length` takes a list, map or string, not a number
 #> guess: Use `[disk.value]` (a list of one)
   }
 }
@@ -224,7 +224,7 @@ import {
 ### Only `+` may be meant for lists, so the use of another operator's result is a second mistake
 locals { a = length(var.names * 2) }
 #>                  ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
-#>                  ^^^^^^^^^^^^^ error type-mismatch: `length` takes a list or map or string, not a number
+#>                  ^^^^^^^^^^^^^ error type-mismatch: `length` takes a list, map or string, not a number
 #> guess: Use `[var.names * 2]` (a list of one)
 
 ### A wrong splat doesn't explain the argument next to it

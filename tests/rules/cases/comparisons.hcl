@@ -22,8 +22,8 @@ locals { a = var.names * var.ports }
 #>                       ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
 
 locals { a = [var.names + 1, 1 + var.ports] }
-#>            ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#>                               ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>            ^^^^^^^^^ error type-mismatch: `+` takes a number, not a list
+#>                               ^^^^^^^^^ error type-mismatch: `+` takes a number, not a list
 
 locals { a = var.names + var.names == var.any }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
@@ -59,3 +59,14 @@ locals { a = var.host.prot + var.names }
 #>           ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `prot`
 #> unsafe: Use `var.host.port`
 #>                           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+
+### The result of a `+` that fails isn't a number that's added
+locals { a = var.any + var.names + var.names }
+#>                     ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.any, var.names, var.names)`
+
+locals { a = var.names + (var.names + var.names) }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, var.names, var.names)`
+#>                        ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, var.names, var.names)`

@@ -240,7 +240,7 @@ locals { a = [for pattern in ["%s"] : format(pattern, terraform_data.three[*].id
 resource "terraform_data" "this" {
   count = length(var.hosts)
   input = var.hosts[*].port + 1
-#>        ^^^^^^^^^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>        ^^^^^^^^^^^^^^^^^ error type-mismatch: `+` takes a number, not a list
 #> unsafe: Use `var.hosts[count.index].port`
 #> guess: Use `var.hosts[0].port` (only the first)
 }
