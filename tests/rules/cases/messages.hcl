@@ -208,7 +208,6 @@ locals { a = lookup(var.name, "a", "") }
 
 locals { a = lookup(var.tags, "a", []) }
 #>                                 ^^ error type-mismatch: The default of `lookup` must be a string, not a list
-#> guess: Use `[for o in [] : lookup(var.tags, "a", o)]` (for each element)
 
 ### An index, an output with a type, and a map
 locals { a = var.names[var.ports] }
