@@ -55,6 +55,11 @@ locals { a = var.hosts[*].name != "" }
 #> unsafe: Use `length(var.hosts[*].name) != 0`
 
 ### An operand that fails doesn't hide the other one
+locals { a = var.names + var.host.prot }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>                       ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `prot`
+#> unsafe: Use `var.host.port`
+
 locals { a = var.host.prot + var.names }
 #>           ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `prot`
 #> unsafe: Use `var.host.port`
@@ -67,6 +72,4 @@ locals { a = var.any + var.names + var.names }
 
 locals { a = var.names + (var.names + var.names) }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.names, var.names)`
-#>                        ^^^^^^^^^ error type-mismatch: `+` can't join lists
 #> unsafe: Use `concat(var.names, var.names, var.names)`
