@@ -121,7 +121,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.user` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.user)[*].id`
 #> unsafe: Use `[for o in terraform_data.user : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
+#> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
 #>                                                                     ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### `flatten` changes positions
@@ -549,3 +549,20 @@ locals { a = [try(var.hosts.name, "none"), 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12
 locals { a = upper([var.hosts[*].nmae, var.name][1]) }
 #>                  ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
 #> unsafe: Use `var.hosts[*].name`
+
+### `terraform_data` takes any shape, but another one replaces the resource, or reaches an output
+resource "terraform_data" "this" { triggers_replace = terraform_data.sorted[*] }
+#>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(terraform_data.sorted)`
+#> manual: Use `[for o in terraform_data.sorted : o]`
+
+resource "terraform_data" "this" { input = terraform_data.sorted[*] }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(terraform_data.sorted)`
+#> manual: Use `[for o in terraform_data.sorted : o]`
+output "a" { value = terraform_data.this.output }
+
+### `depends_on` takes no shape at all
+resource "aws_eip" "this" { depends_on = [terraform_data.three[*]] }
+#>                                        ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
+#> unsafe: Use `terraform_data.three`

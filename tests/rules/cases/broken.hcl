@@ -74,7 +74,7 @@ resource "terraform_data" "this" {
   count = length(local.pool.hosts)
   input = upper(var.hosts[*].name)
 #>              ^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in var.hosts : upper(o.name)]`
+#> manual: Use `[for o in var.hosts : upper(o.name)]`
 }
 
 locals {

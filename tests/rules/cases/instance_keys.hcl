@@ -19,7 +19,7 @@ resource "terraform_data" "this" {
 #>         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[count.index].id`
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `terraform_data.maybe[*].id` (without the brackets)
+#> manual: Use `terraform_data.maybe[*].id` (without the brackets)
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
 }
 
