@@ -91,6 +91,7 @@ def _format_list(template: str, *values: Any) -> list[str] | None:
 
 
 def _formatted(verb: str, value: Any) -> str | None:
+    """Returns what `%s`, `%v` or `%03d` makes of a value, None for the cases that aren't evaluated."""
     if isinstance(value, str) and not verb.endswith("d"):
         return value
     if isinstance(value, bool) and verb == "%v":
@@ -98,8 +99,10 @@ def _formatted(verb: str, value: Any) -> str | None:
     if not isinstance(value, int) or isinstance(value, bool):
         return None
     if verb.endswith("d"):
-        return format(value, verb[1:])
-    return str(value) if verb == "%s" or abs(value) < 10**6 else None
+        return format(value, verb[1:])  # Python reads `03d` as Go does.
+    if verb != "%s" and abs(value) >= 10**6:
+        return None  # `%v` writes a million as `1e+06`.
+    return str(value)
 
 
 def _sum(numbers: list[Number]) -> Number | None:

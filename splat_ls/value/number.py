@@ -18,6 +18,7 @@ UNKNOWN_NUMBER: Final = unknown_value(NUMBER, Nullness.NEVER, Tristate.NO)
 
 _MAX_BITS: Final = 512
 _MAX_DIGITS: Final = 150
+_MAX_EXPONENT_LENGTH: Final = 4
 _EXACT: Final = Context(prec=2 * _MAX_DIGITS, traps=[Inexact])
 _NUMBER: Final = re.compile(r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][+-]?[0-9]+)?")
 _UNUSUAL_NUMBER: Final = re.compile(r"[+-]?([iI]nf(inity)?|[0-9]*(\.[0-9]*)?[pP][+-]?[0-9]+)")
@@ -27,11 +28,17 @@ def parse_number(text: str) -> Value | None:
     """Returns the number that `text` stands for, None if it isn't one."""
     if len(text) < _MAX_DIGITS and text.isascii() and text.isdecimal():  # Most numbers are like this.
         return number_value(int(text))
-    if _NUMBER.fullmatch(text) is None:
-        return None if _UNUSUAL_NUMBER.fullmatch(text) is None else UNKNOWN_NUMBER
-    is_long = len(text) > _MAX_DIGITS or len(text.lower().partition("e")[2]) > 4
-    number = Decimal(0 if is_long else text)
-    return UNKNOWN_NUMBER if is_long or (not number and text.startswith("-")) else exact_number(number)
+    if _UNUSUAL_NUMBER.fullmatch(text):
+        return UNKNOWN_NUMBER  # The engine also takes `Inf` and `1p4`.
+    if not _NUMBER.fullmatch(text):
+        return None
+    exponent = text.lower().partition("e")[2]
+    if len(text) > _MAX_DIGITS or len(exponent) > _MAX_EXPONENT_LENGTH:
+        return UNKNOWN_NUMBER
+    number = Decimal(text)
+    if number == 0 and text.startswith("-"):
+        return UNKNOWN_NUMBER  # The engine keeps the sign of `-0`.
+    return exact_number(number)
 
 
 def exact_number(number: Number) -> Value:

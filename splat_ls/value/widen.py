@@ -70,6 +70,7 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
     """Widens a value that may become a list, set or map, in which all members have one type."""
     widen = partial(widened, peers=peers.each, may_coerce=may_coerce)
     kinds = _collection_kinds(value, peers)
+    # A set drops duplicates, and a conversion to another object type drops attributes.
     may_lose_members = Kind.SET in kinds or (may_coerce and Kind.OBJECT in kinds)
     if value.length == 0:
         result = value
@@ -88,7 +89,7 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
             # A set takes over the marks of its members, and its length depends on their values.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
-    type_ = one_of(kinds, replace(element_type, untyped=True))
+    type_ = one_of(kinds, replace(element_type, untyped=True))  # If it's empty, its elements may have no type.
     return replace(result, type=replace(type_, untyped=value.type.untyped))
 
 
