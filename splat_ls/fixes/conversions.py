@@ -67,11 +67,15 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
 
 
 def convert_to_splat(context: Context) -> Fix | Refusal | None:
-    """Converts a `for` or a legacy splat to a full splat. Returns None if no splat does the same."""
+    """Converts a `for` or a legacy splat to a full splat.
+
+    Returns None if the code doesn't have the form of one, and a refusal if it does, but the value could change.
+    """
     node = context.node
     if isinstance(node, For):
         return _loop_to_splat(context, node)
     if isinstance(node, Traversal) and any(splat.site.is_legacy for splat in splats(context)):
+        # In `try`, `x.*.a[0]` falls back if any element lacks `a`, so it isn't `x[0].a`.
         converted = to_full(node, context.source_text, context.scope, in_try=context.enclosing_try is not None)
         if converted.text:
             return rewrite(context, converted.text)
@@ -94,10 +98,12 @@ def rewrite(context: Context, new: str, remark: str = "") -> Fix | Refusal:
 
 
 def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
+    """Converts `[for o in x : o.a]` to `x[*].a`, unless the code around it could tell them apart."""
     new = from_for(loop, context.source_text, context.scope)
     if new is None:
         return None
     if is_over_one_value(loop, context.scope):
+        # The loop fails, so the splat is a repair. In `try`, that would change the result.
         repair = None if context.enclosing_try else replace_node(context, new)
         return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
     sources = list(_loop_sources(context))

@@ -63,7 +63,7 @@ def one_value_fixes(context: Context) -> Iterator[Fix | None]:
             yield manual(replace_node(context, f"one({context.text})"))  # The loop searches for one element.
     splat = plain_splat(context)
     if splat is None:
-        yield from own_element(context, context.expression, "")
+        yield from own_element(context, context.expression, steps="")
         return
     yield from own_element(context, splat.site.source, splat.each_code)
     if has_at_most_one(splat):

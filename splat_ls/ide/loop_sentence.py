@@ -43,7 +43,7 @@ class _Loop:
 
     @cached_property
     def own_noun(self) -> str | None:
-        """The author's word for an element, as in `for host in x` or `for ssh_key in var.keys`.
+        """The author's word for an element, as in `for host in x` or `for ssh_key in var.keys`, or else "instance".
 
         The source's name alone doesn't tell: each element of `local.group_labels` may be a whole map of labels.
         """
@@ -52,7 +52,7 @@ class _Loop:
         if singular and len(name) > 2 and singular.startswith(name):
             return _as_words(singular)  # `for dest in var.destinations`
         if _is_noun(name) or name.rpartition("_")[2] == singular:
-            return _as_words(name)
+            return _as_words(name)  # `subnet` and `vm` in `var.vms`, but not `v` or `item`.
         if elements(self.context, self.node.source).name == "instance":
             return "instance"
         return None

@@ -61,6 +61,7 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
 
 
 def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
+    """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block."""
     is_key = step_name(reference.steps[0]) == "key"
     is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH

@@ -73,6 +73,7 @@ def _known_keys(for_each: Context) -> Outline | None:
 
 
 def _explain_repeated(noun: str, for_each: Context) -> Explanation:
+    """Says what there's an instance or a block for, if the keys aren't known."""
     if public_length(for_each.value()) == 0:
         return Explanation(f"No {noun}s: `for_each` is empty")
     sentence = _how_many(noun, for_each)

@@ -205,6 +205,7 @@ def _failures(child: Module, called: Module, variable: str, risk: Risk) -> list[
 
 
 def _own_failures(reader: AttributeContext, risk: Risk) -> list[_InnerFailure]:
+    """Returns the failures of an attribute that an argument with this risk could cause."""
     if risk is Risk.COMPUTED:
         return [_InnerFailure(reader.placed)] if _has_unknown_instances(reader) else []
     is_relevant = _lacks_elements if risk is Risk.OFF else _has_wrong_type

@@ -81,6 +81,7 @@ def _is_validated(reference: BlockReference) -> bool:
 
 
 def _count_problem(reference: BlockReference) -> KeyProblem | None:
+    """Checks for `x.id`, `x["eu"]` and an index beyond the `count`."""
     if isinstance(reference.key, AttributeStep):
         return KeyProblem("uses `count`, so it needs an index", is_static=_is_validated(reference))
     name = step_name(reference.key)
@@ -99,6 +100,7 @@ def _count_problem(reference: BlockReference) -> KeyProblem | None:
 
 
 def _for_each_problem(reference: BlockReference) -> KeyProblem | None:
+    """Checks for `x.id`, a key that no instance has, and `x[0]`."""
     module = reference.context.module
     keys = module.instances(reference.block).names
     name = step_name(reference.key)
@@ -205,6 +207,7 @@ def _has_numeric_keys(reference: BlockReference) -> bool:
 
 
 def _builds_numeric_keys(for_each: Context) -> bool:
+    """Returns whether any code that a `for_each` is built from may turn numbers into keys."""
     for part in upstream(for_each):
         match part.node:
             case Call(name="range" | "tostring"):

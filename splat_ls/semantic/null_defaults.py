@@ -17,7 +17,10 @@ from splat_ls.value.value import Nullness, Tristate
 
 
 def may_splat_null(splat: Splat) -> bool:
-    """Returns whether the source is a list that's null unless a caller sets it, and nothing allows for that."""
+    """Returns whether the source is a list that's null unless a caller sets it, and nothing allows for that.
+
+    A splat makes `[]` of any other null, but fails for one that has the type of a list.
+    """
     source = splat.source_value
     context = splat.context
     if not source.is_sequence or context.enclosing_try:
@@ -75,6 +78,7 @@ def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
 
 
 def _null_uses(attribute: AttributeContext) -> Iterator[NullUse]:
+    """Yields the uses like `var.disks[*].size` and `length(var.disks)`, which both fail for a list that's null."""
     for splat in evaluated_splats(attribute):
         if may_splat_null(splat) and splat.context.guard.reach is not Tristate.NO:
             yield NullUse(splat.context, splat.site.source)

@@ -68,7 +68,7 @@ class Splat:
 
     @property
     def span(self) -> Span:
-        """The span to underline: the splat with its source, or just the star if these are on several lines."""
+        """The span to underline: the `x.*.id` of `x.*.id[0]`, or just the star if that's on several lines."""
         start = self.site.traversal.start
         end = self.site.traversal.steps[self.site.each_end - 1].end
         if "\n" in self.context.source_text[start:end]:
