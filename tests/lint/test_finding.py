@@ -4,8 +4,10 @@ import pytest
 
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.settings import Settings, Severity
+from splat_ls.module.locations import locate
 from splat_ls.rules import RULES
 from tests.module.support import module_of
+from tests.rules.support import findings_of
 
 MODULE = """
 variable "any" {}
@@ -56,6 +58,14 @@ def findings(value, off=()):
 def test_note(value, note):
     (finding,) = findings(value)
     assert (finding.origin and finding.note) == note
+
+
+def test_note_points_to_the_splat_in_a_called_module():
+    child = 'variable "a" {}\nlocals { ids = tolist(var.a[*].id) }\noutput "ids" { value = local.ids }\n'
+    files = {"main.tf": 'module "m" { source = "./m" }\nlocals { a = upper(module.m.ids) }\n', "m/main.tf": child}
+    ((_, finding),) = findings_of(files)
+    path, span = locate(module_of(files), finding.origin)
+    assert (finding.note, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")
 
 
 @pytest.mark.parametrize(("value", "is_unfinished"), [("var.hosts[*].na", True), ("var.hosts[*].nmae", False)])

@@ -24,3 +24,12 @@ def findings_of(files, rule=None, path="main.tf"):
     return [
         (tree.document.line_at(finding.span.start), finding) for finding in check_once(tree, module, settings, RULES)
     ]
+
+
+def check(text):
+    """Returns the findings of main.tf."""
+    return [finding for _, finding in findings_of(files_of(text))]
+
+
+def codes(text):
+    return [finding.code for finding in check(text)]

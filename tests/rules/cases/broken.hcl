@@ -122,3 +122,14 @@ resource "terraform_data" "this" {
 #>                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> guess: Use `terraform_data.site[each.key].id` (if the keys match)
 }
+
+### Another argument doesn't parse
+module "child" {
+  source   = "./child"
+  for_each = ["a"]
+#>           ^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(["a"])`
+  name     = each.
+}
+#- child/main.tf
+variable "name" {}

@@ -168,3 +168,13 @@ resource "aws_instance" "this" {
 #> manual: Use `values(terraform_data.site)[*].id` (without the brackets)
 #> alternative: Use `terraform_data.site[each.key].id`
 }
+
+### The readers of a wrong splat have no findings
+locals {
+  ids = terraform_data.sorted[*].id
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.sorted)[*].id`
+#> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+  a   = [for id in local.ids : id == "a"]
+  b   = join(",", local.ids)
+}

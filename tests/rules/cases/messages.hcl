@@ -246,3 +246,13 @@ resource "aws_instance" "this" {
 #>                                  ^^^^^^^^^^^^^^^^^ error type-mismatch: `volume_size` takes a number, not a list
 #> guess: Use `var.hosts[0].port` (only the first)
 }
+
+### Long code is cut between words
+locals { a = setsubtract(["first", "second"], var.names)[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `…first", "second"], var.names)` is a set, so it has no `[0]`
+#> manual: Use `tolist(setsubtract(["first", "second"], var.names))[0]`
+#> guess: Use `setsubtract(["first", "second"], var.names)` (all elements)
+
+### `lookup` names the missing key
+locals { a = [for host in var.hosts : lookup(host, "size")] }
+#>                                           ^^^^ warning type-mismatch: `host` has no key `"size"`

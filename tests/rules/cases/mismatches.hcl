@@ -391,3 +391,11 @@ locals { a = "${var.hosts[*].name} are up" }
 ### A string has no index, and isn't a map
 locals { a = var.name[0] }
 #>           ^^^^^^^^^^^ error type-mismatch: `var.name` is a string, so it has no `[0]`
+
+### Brackets around a single value
+resource "aws_instance" "this" {
+  for_each = { for i, web in aws_instance.web : i => web }
+  ami      = [each.value.id]
+#>           ^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+#> unsafe: Use `each.value.id` (without the brackets)
+}

@@ -1,4 +1,4 @@
-"""What hovers say."""
+"""The sentence and the equivalent in a hover."""
 
 from __future__ import annotations
 
