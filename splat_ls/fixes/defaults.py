@@ -28,7 +28,7 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     elif is_optional and context.is_alone_in_brackets:
         yield without_brackets(context, every)
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
-        return  # A null would go unnoticed there, or fail as well.
+        return  # Nobody means `[null, "a"]` by `[x[0].id, "a"]`, and operators and steps fail for null, too.
     elif is_optional:
         yield replace_node(context, f"one({every})")
     else:
