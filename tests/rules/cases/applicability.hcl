@@ -510,7 +510,17 @@ locals { a = var.pool.tgas }
 #>           ^^^^^^^^^^^^^ error unknown-attribute: `var.pool` has no `tgas`
 #> unsafe: Use `var.pool.tags`
 
-### A fix that uncovers another fault is only offered once, and only if there's no other
+### A fix that uncovers a typo keeps its place, even if a later one would hide the typo
+variable "pools" { type = map(object({ disk = object({ size = number }) })) }
+locals {
+  disks = var.pools[*].disk
+#>        ^^^^^^^^^^^^^^^^^ warning map-splat: `var.pools` is a map, not a list
+#> manual: Use `values(var.pools)[*].disk`
+#> manual: Use `[for o in var.pools : o.disk]`
+#> unsafe: Use `{ for k, o in var.pools : k => o.disk }` (keeps the keys)
+  a     = local.disks[*].sise
+}
+
 resource "terraform_data" "pool" {
   for_each = var.sites
   input    = { size = 1 }
@@ -518,7 +528,10 @@ resource "terraform_data" "pool" {
 locals { a = [for input in terraform_data.pool[*].input : input.sise] }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.pool` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.pool)[*].input`
+#> manual: Use `[for o in terraform_data.pool : o.input]`
+#> manual: Use `{ for k, o in terraform_data.pool : k => o.input }` (keeps the keys)
 
+### Only a map suits `for_each`
 resource "terraform_data" "this" {
   for_each = var.on ? terraform_data.site[*].id : null
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings

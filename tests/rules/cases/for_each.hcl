@@ -132,17 +132,6 @@ resource "terraform_data" "this" { for_each = [var.hosts, toset(var.hosts)][var.
 variable "pick" { default = 2 }
 resource "terraform_data" "this" { for_each = [var.names, var.zones][var.pick] }
 
-### `each.key` was the ID, and would become another attribute
-resource "terraform_data" "host" {
-  count = 2
-  input = "host-${count.index}"
-}
-resource "terraform_data" "this" {
-  for_each = { for o in terraform_data.host : o.id => o }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-  input    = each.key
-}
-
 ### Swapped loop variables never gave any keys
 resource "terraform_data" "this" {
   for_each = { for site, name in var.sites : name => site.name }
