@@ -67,7 +67,7 @@ def _key_length(reference: BlockReference) -> int:
 def _if_instance_exists(reference: BlockReference) -> Fix | None:
     """Returns the fix that only builds a string, or calls a function, for an instance: `[for o in x : upper(o.id)]`."""
     whole = reference.context.outer.parent
-    if not isinstance(whole.node, Call | Template) or (isinstance(whole.node, Template) and whole.node.heredoc):
+    if not isinstance(whole.node, Call | Template):
         return None
     name = element_name(whole)
     body = with_replaced(whole, dict.fromkeys(_spans_of_instance(whole, reference), name))

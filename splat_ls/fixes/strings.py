@@ -23,7 +23,7 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
         if strings := _string_for_each_element(parent, template, {context.span(): code}):
             yield replace_node(parent.outer.parent, strings)
         return
-    if isinstance(template, Template) and not template.heredoc and isinstance(parent.consumer, Tuple):
+    if isinstance(template, Template) and isinstance(parent.consumer, Tuple):
         # `["10.0.0.0/8", "${x[*].ip}/32"]`
         strings = _string_for_each_element(parent, template, {context.span(): code})
         if strings and _is_part_of_word(context):

@@ -91,7 +91,7 @@ def _effects(context: Context, change: TypeChange) -> _Effects:
             other = right if node is left else left
             if _affects_equality(change, parent.value(other)):
                 yield f"`{operator}`"
-        case Conditional(yes=yes, no=no) if node is yes or node is no:
+        case Conditional(yes=yes, no=no):
             if _affects_unification(context, change, [parent.value(yes), parent.value(no)]):
                 yield "the conditional"
             else:

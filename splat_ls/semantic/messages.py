@@ -126,12 +126,8 @@ def _noun(type_: Type) -> str:
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
         return str(type_.kind.value)
     nouns = sorted({_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds})
-    match nouns:
-        case []:
-            return "value"
-        case [noun]:
-            return str(noun)
-    return f"{', '.join(nouns[:-1])} or {nouns[-1]}"
+    *others, last = nouns or ["value"]
+    return f"{', '.join(others)} or {last}" if others else str(last)
 
 
 def _describe_step(site: ErrorSite) -> str:

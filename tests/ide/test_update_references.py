@@ -230,6 +230,19 @@ def test_other_findings_in_a_test_file_do_not_count():
     assert not is_offered(files, "resource", tests={"a.tftest.hcl": test})
 
 
+@pytest.mark.parametrize(
+    ("value", "counted"),
+    [
+        pytest.param("[" * 145 + "X[*].input" + "]" * 145, "2 of 3", id="too deep to be checked"),
+        pytest.param("[X[*].input, terraform_data.many[0].id]", "all 3", id="too large to know the values"),
+    ],
+)
+def test_a_reader_at_a_limit(value, counted):
+    files = files_with(KEYED, value) | {"many.tf": 'resource "terraform_data" "many" { count = 5001 }\n'}
+    title, _ = update(files)
+    assert title == f"Update {counted} references to `terraform_data.x`"
+
+
 def test_a_block_that_is_passed_on_keeps_its_keys():
     files = files_with(KEYED, "1")
     files["copy.tf"] = 'resource "terraform_data" "copy" { input = terraform_data.x }\n'

@@ -17,6 +17,7 @@ resource "terraform_data" "single" {}
 resource "terraform_data" "three" { count = 3 }
 resource "terraform_data" "store" { input = var.hosts[*].name }
 resource "terraform_data" "keyed" { for_each = toset(["a"]) }
+module "remote" { source = "example/remote/any" }
 variable "off" { default = false }
 resource "terraform_data" "off" { count = var.off ? 1 : 0 }
 variable "disks" {
@@ -49,6 +50,7 @@ def findings(value, off=()):
         ("{ ids = local.ids }.name", None),
         ("upper(terraform_data.three[0])", None),
         ("count.index", None),
+        ("[for id in local.ids : id if var.host]", None),
         ("upper(var.host)", None),
         ("upper(var.hosts[*].name)", None),
         ("upper(terraform_data.single)", None),
@@ -89,6 +91,8 @@ def test_name_that_may_be_unfinished(value, is_unfinished):
         ("var.hosts[*].nmae", "for-each-list"),
         ('"a-${terraform_data.keyed[*].id}"', "splat-in-string"),
         ("terraform_data.*.id[0]", "legacy-splat"),
+        ("flatten([module.remote.ids.*])", "bracketed-splat"),
+        ("terraform_data.keyed.*[0]", "legacy-splat"),
     ],
 )
 def test_codes_that_it_never_had(value, other_code):

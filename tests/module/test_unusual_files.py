@@ -92,3 +92,11 @@ def test_null_in_a_test_file_has_a_finding_of_its_own():
         "a.tftest.hcl": 'run "a" {\nassert { condition = length(var.pool.ids[*]) > 0 }\n}\n',
     }
     assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == ["nullable-list-splat"]
+
+
+def test_only_a_variables_block_of_a_test_file_sets_variables():
+    files = {
+        "main.tf": 'variable "region" { type = list(string) }\n',
+        "a.tftest.hcl": 'provider "aws" { region = "eu" }\nrun "a" {\n  variables { a = upper(var.region) }\n}\n',
+    }
+    assert [finding.code for _, finding in findings_of(files, path="a.tftest.hcl")] == ["type-mismatch"]

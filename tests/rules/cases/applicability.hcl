@@ -579,3 +579,38 @@ output "a" { value = terraform_data.this.output }
 resource "aws_eip" "this" { depends_on = [terraform_data.three[*]] }
 #>                                        ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
 #> unsafe: Use `terraform_data.three`
+
+### `address` is singular, though it ends in an s
+resource "other_thing" "this" { address = terraform_data.site[*].id }
+#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+
+### In a loop, another loop clearly takes all instances, but a map doesn't
+locals { a = [for name in var.names : [for id in terraform_data.site.id : upper(id)]] }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> unsafe: Use `values(terraform_data.site)[*].id`
+
+resource "aws_instance" "this" {
+  for_each = var.zones
+  tags     = terraform_data.site.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+}
+
+### An output that gets its fallback works today
+output "a" { value = try(terraform_data.three.id, []) }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+### `length` counts the teams, even inside the operand that fails
+locals {
+  users = [for team in var.teams : team.users]
+  a     = join(",", length(local.users) > 0 ? tolist(local.users) : [])
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten(length(local.users) > 0 ? tolist(local.users) : [])`
+}

@@ -106,3 +106,8 @@ resource "aws_instance" "this" {
 resource "aws_instance" "this" { security_groups = [aws_instance.web[0].security_groups, aws_instance.web[1].id] }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `flatten([aws_instance.web[0].security_groups, aws_instance.web[1].id])`
+
+### `element` takes a list of lists, but then the code fails
+locals { a = upper(element([terraform_data.three[*].id], 0)) }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.three[*].id` (without the brackets)

@@ -133,3 +133,11 @@ module "child" {
 }
 #- child/main.tf
 variable "name" {}
+
+### A `count` that refers to itself
+locals { n = var.on ? local.n : 0 }
+resource "terraform_data" "few" { count = local.n }
+resource "terraform_data" "this" { input = terraform_data.few.id }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> manual: Use `terraform_data.few[*].id`
+#> guess: Use `terraform_data.few[0].id` (only the first)

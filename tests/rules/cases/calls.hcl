@@ -282,3 +282,54 @@ locals { a = module.child.this.id }
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
 output "this" { value = one(terraform_data.this[*]) }
+
+### An ID that decides the instances in an inner module
+module "child" {
+  source = "./child"
+  id     = terraform_data.single.id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: The `count` of `module.inner.terraform_data.this` in the module must be known before apply
+}
+#- child/main.tf
+variable "id" {}
+module "inner" {
+  source = "./inner"
+  id     = var.id
+}
+#- child/inner/main.tf
+variable "id" {}
+resource "terraform_data" "this" { count = var.id == "" ? 0 : 1 }
+
+### A list that reaches a provisioner through `self`
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `terraform_data.this` fail: can't insert a list into a string
+}
+#- child/main.tf
+variable "id" {}
+resource "terraform_data" "this" {
+  input = var.id
+  provisioner "local-exec" { command = "echo ${self.input}" }
+}
+
+### A `check` block has no address
+module "child" {
+  source = "./child"
+  on     = false
+#>         ^^^^^ warning fails-by-default: This makes the module's `check` fail: `terraform_data.this` is empty
+}
+#- child/main.tf
+variable "on" { default = true }
+resource "terraform_data" "this" { count = var.on ? 1 : 0 }
+check "id" {
+  assert { condition = terraform_data.this[0].id != "" }
+}
+
+### The module's own finding covers a variable with a type
+module "child" {
+  source = "./child"
+  ids    = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+output "id" { value = upper(var.ids) }

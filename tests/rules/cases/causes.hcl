@@ -291,7 +291,7 @@ resource "other_thing" "this" {
 ### Brackets around an object are right
 resource "other_thing" "this" {
   dynamic "host" {
-    for_each = [var.host]
+    for_each = [var.hosts[0]]
     content { size = host.value.size }
 #>                   ^^^^^^^^^^^^^^^ error unknown-attribute: `host.value` has no `size`
   }

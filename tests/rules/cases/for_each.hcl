@@ -139,3 +139,7 @@ resource "terraform_data" "this" {
 #> unsafe: Use `{ for name, site in var.sites : name => site.name }`
   input    = each.key
 }
+
+### Names that may be secret aren't offered as keys
+resource "terraform_data" "this" { for_each = [try(var.any.host.name == "" ? var.host : var.host, sensitive(var.host))] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings

@@ -512,3 +512,12 @@ resource "other_thing" "this" {
 #> unsafe: Use `other_thing.two[*].names`
 #> guess: Use `other_thing.two[0].names` (only the first)
 }
+
+### A loop in between doesn't hide the block's own keys
+resource "terraform_data" "some" { for_each = var.on ? var.sites : {} }
+resource "terraform_data" "this" {
+  for_each = var.sites
+  input    = [for name in var.names : upper(terraform_data.some.id)]
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.some` uses `for_each`, so it needs a key
+#> manual: Use `terraform_data.some[each.key].id`
+}

@@ -168,9 +168,9 @@ locals { a = zipmap(var.names, terraform_data.site[*].id) }
 
 ### An index after the splat picks no instance
 resource "aws_instance" "site" { for_each = var.sites }
-locals {
-  sites = aws_instance.site
-  a     = local.sites[*].tags["Name"]
+locals { sites = aws_instance.site }
+output "a" {
+  value = local.sites[*].tags["Name"]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `local.sites` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(local.sites)[*].tags["Name"]`
 #> unsafe: Use `[for o in local.sites : o.tags["Name"]]`

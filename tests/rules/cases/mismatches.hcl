@@ -399,3 +399,36 @@ resource "aws_instance" "this" {
 #>           ^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
 #> unsafe: Use `each.value.id` (without the brackets)
 }
+
+### A splat without an index has none to move
+resource "aws_instance" "this" { ami = var.any[*].id }
+#>                                     ^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
+#> guess: Use `var.any[0].id` (only the first)
+
+### The splat of one value isn't the operand at fault
+locals { a = [length(terraform_data.single[*]), keys(var.names)] }
+#>                                                   ^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+
+### A list that may be a set takes no index
+locals { a = [var.hosts, toset(var.hosts)][var.size][*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> unsafe: Use `([var.hosts, toset(var.hosts)][var.size][*].name)[0]`
+
+### A string and a number are meant to be joined
+locals { a = "id-" + var.size }
+#>           ^^^^^ error type-mismatch: `+` can't join strings
+
+### A step that fails is no part of a sum's mistake
+locals { a = var.names + var.name[0] }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>                       ^^^^^^^^^^^ error type-mismatch: `var.name` is a string, so it has no `[0]`
+
+### `"false"` in quotes is false
+variable "group" {
+  type     = string
+  default  = null
+  nullable = "false"
+}
+resource "aws_instance" "this" { security_groups = (var.group) }
+#>                                                  ^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#> unsafe: Use `[var.group]`

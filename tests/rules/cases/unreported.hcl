@@ -103,3 +103,28 @@ resource "terraform_data" "this" {
 }
 
 locals { a = contains(var.hosts[*].name) }
+
+### These fail with the defaults, but read nothing that a switch or a null collection decides
+variable "env" { default = "dev" }
+variable "extra" { default = [] }
+variable "label" {
+  type    = string
+  default = null
+}
+locals { sites = { dev = { a = { name = "a" } }, prod = { a = { size = 1 } } } }
+resource "terraform_data" "this" {
+  for_each = local.sites[var.env]
+  input    = [each.value.size, var.extra, var.label, terraform_data.single.triggers_replace]
+}
+
+module "child" {
+  source = "./child"
+  on     = false
+}
+locals { a = join(",", [module.child.id]) }
+#- child/main.tf
+variable "on" {}
+output "id" {
+  type  = string
+  value = var.on ? "a" : null
+}
