@@ -132,7 +132,7 @@ def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects
             yield result, change
     elif name == "one" and _may_be_splatted(result):
         yield "`one`"  # The null that it returns for an empty list has a type, so a splat of it fails.
-    elif name in _UNIFYING and _affects_unification(argument, change, values):
+    elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
         yield f"`{name}`"
     elif name in _CONVERTING:
         yield from _conversion_effects(result, name, change)
@@ -146,6 +146,11 @@ def _argument_values(context: Context, call: Call) -> list[Value]:
     if call.expand:
         values[-1] = values[-1].each
     return values
+
+
+def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
+    """Returns the values that a call unifies. `concat([names, ports]...)` has several, which may differ in type."""
+    return [*values, values[-1]] if call.expand else list(values)
 
 
 def _search_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:

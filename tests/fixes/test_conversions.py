@@ -109,6 +109,12 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("contains([f$0or h in var.list : h.ips], var.one.ips)", "contains(var.list[*].ips, var.one.ips)"),
         ("[f$0or h in var.list : h.ips][0] == []", "(var.list[*].ips)[0] == []"),
         ("[f$0or h in var.list : h.name] == null", "var.list[*].name == null"),
+        ("null == [f$0or h in var.list : h.name]", "null == var.list[*].name"),
+        (
+            "concat([[f$0or h in var.list : h.name], var.list[*].port]...)",
+            "concat([flatten(var.list[*].name), var.list[*].port]...)",
+        ),
+        ("var.on ? [f$0or h in var.list : h.name] : null", "var.on ? var.list[*].name : null"),
         (
             "var.on ? { a = [f$0or h in var.list : h.name], b = 1, c = [] } : { a = [], b = 2, c = [] }",
             "var.on ? { a = var.list[*].name, b = 1, c = [] } : { a = [], b = 2, c = [] }",
@@ -209,6 +215,12 @@ def test_readers_of_an_instance(repetition, key):
     block = f'resource "terraform_data" "a" {{\n  {repetition}\n  input = {LOOP}\n}}\n'
     (reason,) = rewrites(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[1]
     assert "`==`" in reason
+
+
+def test_reader_of_an_element_of_the_input():
+    block = f'resource "terraform_data" "a" {{\n  input = {LOOP}\n}}\n'
+    converted, _ = rewrites(block + LOCAL % "terraform_data.a.output[0] == var.one.tags", FILES)
+    assert "input = var.list[*].tags" in converted[0]
 
 
 def test_locals_that_read_each_other():
