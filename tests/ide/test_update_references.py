@@ -8,7 +8,8 @@ import pytest
 
 from splat_ls.ide.code_actions import actions
 from splat_ls.lint.checker import check_once
-from splat_ls.lint.settings import Settings
+from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span, apply_edits
@@ -230,17 +231,27 @@ def test_other_findings_in_a_test_file_do_not_count():
     assert not is_offered(files, "resource", tests={"a.tftest.hcl": test})
 
 
-@pytest.mark.parametrize(
-    ("value", "counted"),
-    [
-        pytest.param("[" * 145 + "X[*].input" + "]" * 145, "2 of 3", id="too deep to be checked"),
-        pytest.param("[X[*].input, terraform_data.many[0].id]", "all 3", id="too large to know the values"),
-    ],
-)
-def test_a_reader_at_a_limit(value, counted):
-    files = files_with(KEYED, value) | {"many.tf": 'resource "terraform_data" "many" { count = 5001 }\n'}
+def test_a_reader_with_a_very_large_value_is_updated():
+    files = files_with(KEYED, "[X[*].input, terraform_data.many[0].id]")
+    files["many.tf"] = 'resource "terraform_data" "many" { count = 5001 }\n'
     title, _ = update(files)
-    assert title == f"Update {counted} references to `terraform_data.x`"
+    assert title == "Update all 3 references to `terraform_data.x`"
+
+
+class Crashing(Rule):
+    code = "crashing"
+    severity = Severity.ERROR
+
+    def check(self, attribute):
+        if "crash" in attribute.placed.attribute.text:
+            raise LookupError
+        yield from ()
+
+
+def test_a_reader_that_can_not_be_checked_is_left_to_the_author(monkeypatch):
+    monkeypatch.setattr("splat_ls.ide.references.RULES", (*RULES, Crashing()))
+    title, _ = update(files_with(KEYED, '[X[*].input, "crash"]'))
+    assert title == "Update 2 of 3 references to `terraform_data.x`"
 
 
 def test_a_block_that_is_passed_on_keeps_its_keys():

@@ -141,5 +141,5 @@ resource "terraform_data" "this" {
 }
 
 ### Names that may be secret aren't offered as keys
-resource "terraform_data" "this" { for_each = [try(var.any.host.name == "" ? var.host : var.host, sensitive(var.host))] }
+resource "terraform_data" "this" { for_each = [lookup({ a = sensitive({ root = "a" }), b = { root = "b" } }, var.name)] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
