@@ -56,7 +56,7 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
     if context.enclosing_try and _only_splat_fails(context, context.node):
         return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
 
-    is_assumed = any(splat.role is Role.UNKNOWN and splat.source_value.data is not None for splat in found)
+    is_assumed = any(splat.role is Role.UNKNOWN and not splat.source_value.is_null for splat in found)
     remark = "if it's a list" if is_assumed else ""
     observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
     if observer is None:
@@ -134,7 +134,7 @@ def _refuse_map(splat: Splat, loop: str) -> Refusal:
 def _may_wrap_one_value(splat: Splat) -> bool:
     """Returns whether a splat may be there to turn one value, or null, into a list."""
     source = splat.source_value
-    if source.data is None:
+    if source.is_null:
         return False  # `null[*]` becomes `[]`.
     if splat.role is Role.UNKNOWN and not splat.site.each_steps:
         return True  # `var.untyped[*]` has no other purpose.

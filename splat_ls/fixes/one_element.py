@@ -55,7 +55,7 @@ def first_element(context: Context, collection: Expression, steps: str) -> Fix |
 
 
 def one_value_fixes(context: Context) -> Iterator[Fix | None]:
-    """Yields the fixes that replace a list by the one element that's meant."""
+    """Yields the fixes that replace a list by the one element that's meant, from the strongest evidence down."""
     match context.node:
         case Tuple(items=(item,)):
             yield without_brackets(context.inside(item), context.placed.text_of(item))
@@ -65,10 +65,10 @@ def one_value_fixes(context: Context) -> Iterator[Fix | None]:
     if splat is None:
         yield from own_element(context, context.expression, steps="")
         return
-    yield from own_element(context, splat.site.source, splat.each_code)
+    yield from own_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with the same `count`
     if has_at_most_one(splat):
         if context.enclosing_try or context.is_in_string:
             # The null of `one` would skip the fallback, and can't be inserted into a string.
             yield replace_node(context, f"{splat.source_code}[0]{splat.each_code}")
         yield replace_node(context, f"one({context.text})")
-    yield from likely_element(context, splat.site.source, splat.each_code)
+    yield from likely_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with another `count`

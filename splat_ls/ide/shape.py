@@ -88,7 +88,7 @@ def _suggests_no_elements(value: Value) -> bool:
 def _has_empty_collection(value: Value) -> bool:
     if value.is_primitive:
         return False
-    return value.length == 0 or value.data is None or any(map(_has_empty_collection, value.members))
+    return value.length == 0 or value.is_null or any(map(_has_empty_collection, value.members))
 
 
 def _builds_map(context: Context) -> bool:

@@ -22,7 +22,7 @@ _UNCHANGED: Final = "the list itself: without an attribute, `[*]` changes nothin
 def splat_sentence(found: Sequence[Splat]) -> str:
     """Returns what the splats of a traversal give together if they don't fail, and none is one of a map."""
     first = found[0]
-    if first.source_value.data is None and may_show(first.source_value, Detail.VALUE):
+    if first.source_value.is_null and may_show(first.source_value, Detail.VALUE):
         return _of_null(first)
     if first.role is Role.SINGLE:
         sentence = _of_single(first)

@@ -72,7 +72,7 @@ def _called(caller: Module, call: str, unknown: str | None = None) -> Module:
 
 
 def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
-    """Returns whether an argument has a risky value in a plan with the caller's defaults."""
+    """Returns whether an argument could break the module in a plan with the caller's defaults."""
     variable = argument.child_variable
     if child.declaration(variable) is None:
         return False  # `source`, `count` and the like aren't passed on.
@@ -81,7 +81,9 @@ def _has_risk(argument: AttributeContext, risk: Risk, child: Module) -> bool:
     planned = argument.by_default
     if planned.reach is not Tristate.YES:
         return False
-    return risk is not Risk.OFF or _switches_off(planned.inference.value, child, variable)
+    if risk is Risk.OFF:
+        return _switches_off(planned.inference.value, child, variable)  # Only this risk depends on the value itself.
+    return True
 
 
 def _may_have(risk: Risk, argument: AttributeContext, child: Module) -> bool:
@@ -252,6 +254,6 @@ def _is_to_blame(failure: _InnerFailure, risk: Risk, without_argument: Module, c
     if risk is Risk.COMPUTED:
         return not _has_unknown_instances(failure.attribute_in(without_argument))
     if risk is Risk.UNTYPED:
-        return failure.recurs_in(without_argument) is None
-    # If the module also fails with its own defaults, the finding belongs there.
+        return failure.recurs_in(without_argument) is None  # A type error counts even if it isn't certain.
+    # `enabled = false` only makes `x[0]` certain to fail. If the module's own defaults do, the finding belongs there.
     return not failure.is_certain_in(without_argument) and not failure.is_certain_in(child.by_default)

@@ -117,7 +117,8 @@ class ErrorSite:
             return None
         iteration = binding_iteration(self.context)
         if iteration and iteration.is_block:
-            return iteration.names[0]
+            (name,) = iteration.names
+            return name
         return None
 
     @property

@@ -27,21 +27,21 @@ def may_splat_null(splat: Splat) -> bool:
         return False
     failures = [failure for failure in failures_at(context) if failure.operand is splat.star]
     if any(failure.is_certain for failure in failures):
-        return True
+        return True  # A plan with the defaults fails, whatever the conditions around the splat test.
     if not failures and context.module.declaration(tfvars_address(source.origin or "")):
-        return False  # A tfvars file sets it.
+        return False  # A tfvars file sets it, and not to null.
     return source.null is Nullness.DEFAULT and not _is_tested(splat)
 
 
 def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | None:
     """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
-    if site.context.value().data is not None:
+    if not site.context.value().is_null:
         return None  # In `join(",", [var.name])`, only an element is null.
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):
             continue
         declared = reference.value()
-        if declared.is_collection and reference.by_default.value().data is None:
+        if declared.is_collection and reference.by_default.value().is_null:
             return reference
     return None
 
