@@ -143,3 +143,52 @@ resource "terraform_data" "this" {
 ### Names that may be secret aren't offered as keys
 resource "terraform_data" "this" { for_each = [lookup({ a = sensitive({ root = "a" }), b = { root = "b" } }, var.name)] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+### `each.key` would change, whatever else fails in the loop, and however it's written
+resource "terraform_data" "this" {
+  for_each = { for o in terraform_data.three : o.id => try(var.null_object.name, "none") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> manual: Use `{ for i, o in terraform_data.three : i => try(var.null_object.name, "none") }`
+  input    = each["key"]
+}
+
+### `coalesce` keeps the keys
+variable "labels" {
+  type    = map(string)
+  default = null
+}
+resource "terraform_data" "this" {
+  for_each = var.labels
+#>           ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
+#> unsafe: Use `coalesce(var.labels, {})`
+  input    = each.key
+}
+
+### A provisioner can't read `each.value` on destroy
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+  provisioner "local-exec" {
+    when    = destroy
+    command = "echo ${each.key}"
+  }
+}
+
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+  connection { host = each.key }
+  provisioner "remote-exec" { when = destroy }
+}
+
+### Another provisioner can
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+  provisioner "local-exec" { command = "echo ${each.key}" }
+  provisioner "local-exec" {
+    when    = create
+    command = "echo ${each.key}"
+  }
+}
