@@ -199,11 +199,14 @@ def _describe_mismatch(site: ErrorSite) -> str:
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
             return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
-        if failure.expected.element == UNTYPED and _is_same_collection(failure.expected, failure.actual.type):
+        takes_any_elements = failure.expected.element == UNTYPED
+        if takes_any_elements and _is_same_collection(failure.expected, failure.actual.type):
             return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
             expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
+    if actual == expected:
+        return f"{_requirement(context)} {expected} of another type"  # The difference is too deep to name.
     return f"{_requirement(context)} {expected}, not {actual}"
 
 

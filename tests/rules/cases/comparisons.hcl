@@ -73,3 +73,20 @@ locals { a = var.any + var.names + var.names }
 locals { a = var.names + (var.names + var.names) }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
 #> unsafe: Use `concat(var.names, var.names, var.names)`
+
+### A term that fails may be meant as a list
+locals { a = var.names + terraform_data.three.id }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, terraform_data.three.id)`
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+locals { a = var.names + var.hosts[*].nmae }
+#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.names, var.hosts[*].nmae)`
+#>                       ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
+
+### A null is another mistake than a list
+locals { a = null + 1 + var.names }
+#>           ^^^^ error type-mismatch: `null` is null
+#>                      ^^^^^^^^^ error type-mismatch: `+` can't join lists

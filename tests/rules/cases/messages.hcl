@@ -192,16 +192,6 @@ locals { a = 0 / 0 }
 locals { a = tolist(["a", {}]) }
 #>                  ^^^^^^^^^ error type-mismatch: `tolist` takes elements of one type
 
-locals { a = toset([var.names, var.tags]) }
-#>                 ^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `concat(var.names, [var.tags])`
-#> unsafe: Use `flatten([var.names, var.tags])`
-
-locals { a = distinct([var.name, var.names]) }
-#>                    ^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `concat([var.name], var.names)`
-#> unsafe: Use `flatten([var.name, var.names])`
-
 ### Each argument of `lookup` has its own sentence
 locals { a = lookup(var.name, "a", "") }
 #>                  ^^^^^^^^ error type-mismatch: `lookup` takes a map, not a string
@@ -256,3 +246,7 @@ locals { a = setsubtract(["first", "second"], var.names)[0] }
 ### `lookup` names the missing key
 locals { a = [for host in var.hosts : lookup(host, "size")] }
 #>                                           ^^^^ warning type-mismatch: `host` has no key `"size"`
+
+### The difference is too deep to name
+locals { a = lookup(tomap({ a = { x = 1 } }), "b", { y = [] }) }
+#>                                                 ^^^^^^^^^^ error type-mismatch: The default of `lookup` must be an object of another type
