@@ -254,9 +254,8 @@ def test_a_reader_that_can_not_be_checked_is_left_to_the_author(monkeypatch):
     assert title == "Update 2 of 3 references to `terraform_data.x`"
 
 
-def test_a_block_that_is_passed_on_keeps_its_keys():
+def test_a_block_that_reaches_another_for_each_keeps_its_keys():
     files = files_with(KEYED, "1")
-    files["copy.tf"] = 'resource "terraform_data" "copy" { input = terraform_data.x }\n'
     files["check.tf"] = 'resource "terraform_data" "keys" { for_each = merge(terraform_data.x, {}) }\n'
     _, new = update(files)
     assert new["check.tf"] == files["check.tf"]

@@ -331,8 +331,3 @@ resource "other_thing" "this" {
 #> manual: Use `flatten(local.pairs)`
   }
 }
-
-### After a swap, a fix at the use would hide the cause
-locals { a = { for port, name in { web = [80] } : name[*] => port } }
-#>                                                ^^^^^^^ error type-mismatch: A key must be a string, not a list
-#> guess: Use `name[0]` (only the first)

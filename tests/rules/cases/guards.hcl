@@ -87,7 +87,7 @@ resource "other_thing" "this" {
   }
 }
 
-### A block over a list that may be empty never evaluates its content
+### It's only a warning in a block that has no elements by default
 resource "other_thing" "this" {
   dynamic "disk" {
     for_each = var.off ? [1] : []

@@ -376,7 +376,7 @@ locals {
   ]
 }
 
-### A switch's splat in the string itself is no local that stands for one value
+### A switch that's only a part of the list doesn't make it one value
 locals { a = "IDs ${concat(terraform_data.maybe[*].id, var.names)}" }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 #> unsafe: Use `join(", ", concat(terraform_data.maybe[*].id, var.names))`
