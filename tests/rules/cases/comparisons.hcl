@@ -90,3 +90,18 @@ locals { a = var.names + var.hosts[*].nmae }
 locals { a = null + 1 + var.names }
 #>           ^^^^ error type-mismatch: `null` is null
 #>                      ^^^^^^^^^ error type-mismatch: `+` can't join lists
+
+### A term that lacks its splat is meant as a list
+locals { a = var.hosts.name + var.names }
+#>           ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> guess: Use `var.hosts[0].name` (only the first)
+#>                            ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#> unsafe: Use `concat(var.hosts.name, var.names)`
+
+### A wrong index isn't, whatever else lacks a splat
+locals { a = [terraform_data.three[5].id + var.names, var.hosts.name] }
+#>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no instance `[5]`
+#>                                         ^^^^^^^^^ error type-mismatch: `+` can't join lists
+#>                                                    ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> unsafe: Use `var.hosts[*].name`
+#> guess: Use `var.hosts[0].name` (only the first)
