@@ -192,3 +192,10 @@ resource "terraform_data" "this" {
     command = "echo ${each.key}"
   }
 }
+
+### `replace_triggered_by` can't read `each.value` either
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+  lifecycle { replace_triggered_by = [terraform_data.keyed[each.key]] }
+}
