@@ -432,3 +432,23 @@ variable "group" {
 resource "aws_instance" "this" { security_groups = (var.group) }
 #>                                                  ^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
 #> unsafe: Use `[var.group]`
+
+### The name of an argument says nothing about a value deeper in it
+resource "other_thing" "this" {
+  for_each = { for host in var.hosts : host.name => host }
+  name     = upper(each.value)
+#>                 ^^^^^^^^^^ error type-mismatch: `upper` takes a string, not an object
+}
+
+### Only the message of a condition has to be a string
+resource "other_thing" "this" {
+  lifecycle {
+    precondition {
+      condition     = var.on
+      error_message = var.hosts[*].name
+#>                    ^^^^^^^^^^^^^^^^^ error type-mismatch: `error_message` takes a string, not a list
+#> guess: Use `var.hosts[0].name` (only the first)
+      details       = var.hosts[*].name
+    }
+  }
+}
