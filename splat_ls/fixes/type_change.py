@@ -150,6 +150,7 @@ def _argument_values(context: Context, call: Call) -> list[Value]:
 
 def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
     """Returns the values that a call unifies. `concat([names, ports]...)` has several, which may differ in type."""
+    # The last value stands for any expanded element, so it's listed twice to be compared with itself.
     return [*values, values[-1]] if call.expand else list(values)
 
 

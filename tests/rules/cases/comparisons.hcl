@@ -86,7 +86,7 @@ locals { a = var.names + var.hosts[*].nmae }
 #> unsafe: Use `concat(var.names, var.hosts[*].nmae)`
 #>                       ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
 
-### A null is another mistake than a list
+### A null and a list are separate mistakes
 locals { a = null + 1 + var.names }
 #>           ^^^^ error type-mismatch: `null` is null
 #>                      ^^^^^^^^^ error type-mismatch: `+` can't join lists
@@ -98,7 +98,7 @@ locals { a = var.hosts.name + var.names }
 #>                            ^^^^^^^^^ error type-mismatch: `+` can't join lists
 #> unsafe: Use `concat(var.hosts.name, var.names)`
 
-### A wrong index isn't, whatever else lacks a splat
+### A term with a wrong index isn't meant as a list
 locals { a = [terraform_data.three[5].id + var.names, var.hosts.name] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no instance `[5]`
 #>                                         ^^^^^^^^^ error type-mismatch: `+` can't join lists

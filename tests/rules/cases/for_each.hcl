@@ -197,5 +197,5 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-  lifecycle { replace_triggered_by = [terraform_data.keyed[each.key]] }
+  lifecycle { replace_triggered_by = [terraform_data.named[each.key]] }
 }

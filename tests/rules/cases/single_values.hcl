@@ -50,7 +50,7 @@ locals { a = var.host.*.name[0] }
 locals { a = [for value in var.host : value.name if var.on] }
 #>                                    ^^^^^^^^^^ warning unknown-attribute: `value` is a string, so it has no `name`
 
-### Another index or argument than the wrapper's
+### The index or argument doesn't just unwrap the value
 locals { a = (terraform_data.single[*].id)[var.size] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
 #> unsafe: Use `[terraform_data.single.id]`
