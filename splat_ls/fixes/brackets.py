@@ -8,10 +8,10 @@ from itertools import groupby
 from splat_ls.fixes.fix import Fix, alternative, manual
 from splat_ls.fixes.one_element import likely_element, own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
+from splat_ls.intent.switches import has_at_most_one
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import plain_splat
-from splat_ls.semantic.switches import has_at_most_one
 from splat_ls.syntax.nodes import IndexStep, Template, Tuple
 
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from splat_ls.diagnose.null_defaults import NullUse, uses_of_same_null
 from splat_ls.fixes.fix import Candidate, CauseFix, Fix
 from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
+from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.null_defaults import NullUse, uses_of_same_null
 from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import BlockReference, canonical, prefix
 from splat_ls.semantic.splats import Splat, plain_splat, splats
-from splat_ls.semantic.switches import has_at_most_one, is_switch
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, ObjectItem, Template, Traversal, Tuple, Unary, walk
 from splat_ls.text.span import Span
 

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.map_keys import skipped_key
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix, alternative, guess, manual
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.fixes.splat import index_first
+from splat_ls.intent.instance_keys import is_nested_block
+from splat_ls.intent.switches import has_at_most_one
+from splat_ls.intent.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
-from splat_ls.semantic.error_site import ErrorSite
-from splat_ls.semantic.instance_keys import is_nested_block
-from splat_ls.semantic.map_keys import skipped_key
 from splat_ls.semantic.references import definition, number_of, prefix
-from splat_ls.semantic.switches import has_at_most_one
-from splat_ls.semantic.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.splat.site import Role
 from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name

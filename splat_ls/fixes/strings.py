@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 
 from splat_ls.fixes.fix import Fix, guess, manual
 from splat_ls.fixes.replace import replace_node, with_replaced
+from splat_ls.intent.switches import has_at_most_one
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import upstream
 from splat_ls.semantic.splats import splats
-from splat_ls.semantic.switches import has_at_most_one
 from splat_ls.syntax.nodes import Call, Interpolation, Literal, Template, Tuple, reads_loop, unwrap
 from splat_ls.text.span import Span
 

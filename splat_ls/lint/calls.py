@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from splat_ls.diagnose.calls import CallProblem, Risk, argument_problem
+from splat_ls.diagnose.causes import derives_from_mistake
+from splat_ls.diagnose.messages import as_clause, as_code
 from splat_ls.lint.rule import Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.module.declaration import Repetition, owner_address
-from splat_ls.semantic.calls import CallProblem, Risk, argument_problem
-from splat_ls.semantic.causes import derives_from_mistake
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.semantic.messages import as_clause, as_code
 
 
 def switched_off_in_call(argument: AttributeContext) -> Iterator[Violation]:

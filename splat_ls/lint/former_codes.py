@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.lint.rule import Violation
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
-from splat_ls.semantic.error_site import ErrorSite
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role

@@ -1,0 +1,303 @@
+"""Traces a failure back to the expression that has the wrong shape.
+
+A suspect is only the cause if replacing it makes the failure go away.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import Enum
+from itertools import chain, islice
+from typing import Final
+
+from splat_ls.diagnose.brackets import list_items, nests_by_mistake
+from splat_ls.diagnose.defaults import default_errors
+from splat_ls.diagnose.error_site import ErrorKind, ErrorSite, error_sites
+from splat_ls.diagnose.key_problems import key_problem
+from splat_ls.diagnose.map_splats import MapUse, map_use
+from splat_ls.diagnose.messages import as_code
+from splat_ls.diagnose.type_errors import is_repaired_by, type_errors, would_parse_strings
+from splat_ls.intent.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
+from splat_ls.intent.switches import has_at_most_one
+from splat_ls.module.file_names import local_path
+from splat_ls.module.locations import defining_attribute
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import binding_iteration, upstream
+from splat_ls.semantic.readers import affected_attributes, direct_uses, variable_uses
+from splat_ls.semantic.references import block_reference
+from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.splat.from_for import COUNTERS
+from splat_ls.splat.site import Role
+from splat_ls.splat.text import tokens_with_trivia
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    Conditional,
+    For,
+    IndexStep,
+    Number,
+    Object,
+    TemplateFor,
+    Traversal,
+    Tuple,
+    mentions,
+)
+from splat_ls.text.span import Span, TextEdit, apply_edits
+
+ANY_VALUE: Final = "(_)"
+"""Code for a value of which nothing is known, so no use of it fails."""
+
+_COMBINING: Final = frozenset({"coalesce", "coalescelist", "concat", "setunion"})
+
+
+class CauseKind(Enum):
+    REPORTED = "a mistake that has a finding of its own, such as `map[*]`"
+    NESTED_LISTS = "a forgotten `flatten`"
+    NOT_EXPANDED = "a forgotten `...`"
+    OPTIONAL_INSTANCE = "a forgotten `one`"
+    SWAPPED_VARIABLES = "`for value, key in …`"
+    ONE_OBJECT = "a `dynamic` block over the attributes of one object"
+    PLACEHOLDER = "a `dynamic` block over `[1]`, whose content takes the 1 for an object"
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """An expression that makes its uses fail, and the code with which they work."""
+
+    kind: CauseKind
+    context: Context
+    repair: str
+    message: str | None = None
+    """Replaces the message about the failing use, if that would hide the point."""
+
+
+def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
+    """Returns the cause of a failure, None if the failing operation itself is the mistake.
+
+    `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
+    """
+    for part in upstream(attribute.context_of(site.context.node)):
+        if (mistake := _reported_mistake(part)) and is_repaired_by(site, part, mistake.repair):
+            return mistake
+    return _in_called_module(site) or next(possible_causes(site), None)
+
+
+def possible_causes(site: ErrorSite) -> Iterator[Cause]:
+    """Yields the possible causes of a failure that have no finding of their own, the most likely first."""
+    parts = list(upstream(site.context))
+    detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object, _not_expanded]
+    expected = site.failure.expected
+    if expected is None or not would_parse_strings(site.failure.actual, expected):
+        detectors.append(_nested_lists)
+    if site.kind is ErrorKind.MISSING_SPLAT:
+        detectors.append(_loop_over_lists)
+    detectors.append(_optional_instance)
+    if site.name:
+        detectors.append(_placeholder)
+    for detect in detectors:
+        for suspect in filter(None, map(detect, parts)):
+            if is_repaired_by(site, suspect.context, suspect.repair):
+                yield suspect
+
+
+def failures_of(cause: Cause, module: Module) -> Iterator[ErrorSite]:
+    """Yields the failures that a cause has in a module, nearest first."""
+    origin = cause.context.attribute
+    for placed in chain([origin.placed], affected_attributes(origin)):
+        attribute = AttributeContext(module, placed)
+        for site in (*type_errors(attribute), *default_errors(attribute)):
+            other = cause_of(site, attribute)
+            if other and other.context.identity == cause.context.identity:
+                yield site
+
+
+def derives_from_mistake(context: Context) -> bool:
+    """Returns whether a value is built from one whose wrong shape has a finding of its own."""
+    return any(_reported_mistake(part) for part in upstream(context))
+
+
+def _reported_mistake(context: Context) -> Cause | None:
+    """Returns a node as a cause if a rule reports it by its form, so that its uses need no findings."""
+    if context.consuming_loop and is_loop_over_object(context.outer.parent):
+        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
+    if _has_wrong_shape(context):
+        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
+    return None
+
+
+def _has_wrong_shape(context: Context) -> bool:
+    """Returns whether a node is like `a + b` of lists, `map[*].id`, `counted.id`, `[x[*].id]` or `length(enabled)`."""
+    if isinstance(context.node, Binary) and context.node.operator == "+":
+        return context.value().error is not None  # `list + list` fails, but still counts as a number.
+    if any(map_use(splat) is MapUse.MISTAKE for splat in splats(context)):
+        return True
+    if (reference := block_reference(context)) and key_problem(reference):
+        return True
+    return nests_by_mistake(context) or enabled_block_as_list(context) is not None
+
+
+def _in_called_module(site: ErrorSite) -> Cause | None:
+    """Returns the `x[*]` of a map in a local module, if the failing value comes from there."""
+    provenance = site.provenance
+    if provenance is None or not provenance.calls:
+        return None
+    found = defining_attribute(site.attribute.module, provenance)
+    if found is None or not _are_local(site.attribute.module, provenance.calls):
+        return None  # An installed module has no findings, so its caller needs one.
+    module, _, placed = found
+    splat = AttributeContext(module, placed).context_of(provenance.node)
+    if splat.is_alone_in_brackets:
+        return _reported_mistake(splat.outer.parent)
+    return _reported_mistake(splat)
+
+
+def _are_local(module: Module, calls: Sequence[str]) -> bool:
+    """Returns whether a chain of calls stays within the user's own code."""
+    for name in calls:
+        child = module.child(name)
+        assert child  # The value has come from there.
+        sources = {call.name: call.source for call in module.sources.index.calls()}
+        if local_path(sources[name]) is None:
+            return False
+        module = child
+    return True
+
+
+def _swapped_variables(source: Context) -> Cause | None:
+    """Suspects `for host, name in var.hosts : host.ip`, where the key is used as an object and the value isn't."""
+    loop = source.consuming_loop
+    if loop is None or loop.key_name is None:
+        return None
+    if loop.key_name in ("k", "key", *COUNTERS):
+        return None  # In `{ for k, v in x : k.name => v }`, it's `k.name` that's wrong.
+    whole = source.outer.parent
+    if not any(_takes_key_for_element(site, loop, loop.key_name) for site in error_sites(source.attribute)):
+        return None
+    if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
+        return None  # `name.port` shows that the author knows which one is the element.
+    message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
+    return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
+
+
+def _takes_key_for_element(site: ErrorSite, loop: For | TemplateFor, key_name: str) -> bool:
+    """Returns whether a failure in `for host, name in …` is like that of `host.ip` or `name => host`."""
+    iteration = binding_iteration(site.context)
+    if iteration is None or iteration.source.node is not loop.source:
+        return False
+    if site.is_at_first_step:
+        traversal, _ = site.position
+        return mentions(traversal.source, key_name)
+    return isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, key_name)
+
+
+def _with_swapped_names(loop: For | TemplateFor, text: str) -> str:
+    """Returns the code of a loop with `for b, a` instead of `for a, b`."""
+    names = (token for token in tokens_with_trivia(text) if token.start > loop.start and token.text in loop.names)
+    key, value = islice(names, 2)
+    edits = [TextEdit(Span(key.start, key.end), value.text), TextEdit(Span(value.start, value.end), key.text)]
+    return apply_edits(text, edits)[loop.start : loop.end]
+
+
+def _one_object(context: Context) -> Cause | None:
+    """Suspects the `for_each = var.disk` of a `dynamic` block, and `var.on ? var.disk : {}`."""
+    if not context.is_dynamic_for_each:
+        return None
+    context = context.unwrapped
+    text_of = context.placed.text_of
+    match context.node:
+        case Conditional(condition=condition, yes=source, no=Object(items=())):
+            repair = f"{text_of(condition)} ? [{text_of(source)}] : []"
+        case Conditional(condition=condition, yes=Object(items=()), no=source):
+            repair = f"{text_of(condition)} ? [] : [{text_of(source)}]"
+        case Traversal() as source:
+            repair = f"{context.text}[*]"
+        case _:
+            return None
+    if not is_one_object(context.value(source)):
+        return None
+    message = f"{as_code(text_of(source))} is one object, so `for_each` iterates over its attributes"
+    return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
+
+
+def _placeholder(context: Context) -> Cause | None:
+    """Suspects the `for_each = var.disk == null ? [] : [1]` of a `dynamic` block that reads `disk.value.size`."""
+    if not context.is_dynamic_for_each:
+        return None
+    match context.unwrapped.node:
+        case Conditional(yes=Tuple(items=(Number() as item,))) | Conditional(no=Tuple(items=(Number() as item,))):
+            message = f"The block iterates over `[{item.text}]`, so its `value` is a number and has no attributes"
+            return Cause(CauseKind.PLACEHOLDER, context, ANY_VALUE, message=message)
+    return None
+
+
+def _not_expanded(context: Context) -> Cause | None:
+    """Suspects `coalesce(ids)`, `concat(lists)` and `concat([], lists)`, which just return their last argument."""
+    call = context.node
+    if not isinstance(call, Call) or call.name not in _COMBINING or call.expand or not call.arguments:
+        return None
+    *others, last = map(context.value, call.arguments)
+    if any(other.length != 0 for other in others):
+        return None
+    lists = last if call.name == "coalesce" else last.each
+    if not lists.is_sequence:
+        return None
+    return Cause(CauseKind.NOT_EXPANDED, context, with_expansion(call, context.source_text))
+
+
+def with_expansion(call: Call, text: str) -> str:
+    """Returns the code of a call with `...` after its last argument."""
+    end = call.arguments[-1].end
+    return f"{text[call.start : end]}...{text[end : call.end].removeprefix(',')}"
+
+
+def _optional_instance(context: Context) -> Cause | None:
+    """Suspects the local `id = aws_eip.nat[*].id`, if the block has one instance or none."""
+    if context.placed.blocks[0].type != "locals":
+        return None
+    whole = context
+    while whole.consuming_function == "sensitive":
+        whole = whole.outer.parent
+    splat = plain_splat(context)
+    if whole.consumer or splat is None or splat.role is not Role.LIST or not has_at_most_one(splat):
+        return None
+    if context.placed.attribute.name.endswith("s"):
+        return None  # `ids` is meant to be a list, so it's the reader that's wrong.
+    return Cause(CauseKind.OPTIONAL_INSTANCE, context, f"one({context.text})")
+
+
+def _nested_lists(context: Context) -> Cause | None:
+    """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
+    match context.node:
+        case For(braces=False) if context.value().each.is_sequence:
+            repair = f"flatten({context.text})"
+        case Tuple(items=(Traversal() as item,)) if list_items(context):
+            repair = context.placed.text_of(item)
+        # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
+        case Tuple() if any(not isinstance(item.node, Tuple) for item in list_items(context)):
+            repair = f"flatten({context.text})"
+        case _:
+            return None
+    if _picks_inner_list(context):
+        return None
+    return Cause(CauseKind.NESTED_LISTS, context, repair)
+
+
+def _picks_inner_list(lists: Context) -> bool:
+    """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
+    for use in direct_uses(lists):
+        node = use.unwrapped.node
+        if isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep) and not use.unwrapped.value().error:
+            return True
+    return False
+
+
+def _loop_over_lists(context: Context) -> Cause | None:
+    """Suspects the source of `[for nic in var.hosts[*].nics : nic.ip]`."""
+    if not context.consuming_loop and not context.is_for_each:
+        return None
+    value = context.value()
+    if not value.is_sequence or not value.each.is_sequence:
+        return None
+    return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")

@@ -1,0 +1,162 @@
+"""Each failure of an inference in its attribute."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import Enum
+
+from splat_ls.intent.typos import attribute_names, is_typo
+from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import binding_iteration
+from splat_ls.semantic.references import whole_block
+from splat_ls.semantic.splats import Splat, splats
+from splat_ls.splat.site import step_name
+from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Step, Traversal, children, unwrap
+from splat_ls.text.span import RelOffset
+from splat_ls.value.failure import Demand, Failure, FailureKind
+from splat_ls.value.guard import GuardKind
+from splat_ls.value.value import Provenance
+
+
+class ErrorKind(Enum):
+    SPLAT_INDEX = "an index after `[*]` is applied to each element"
+    UNKNOWN_ATTRIBUTE = "a value has no such attribute"
+    MISSING_SPLAT = "a list is read like an object, or a set like a list"
+    MISMATCH = "a value doesn't fit its use"
+
+
+@dataclass(frozen=True, slots=True)
+class ErrorSite:
+    """A failure in its attribute."""
+
+    attribute: AttributeContext
+    failure: Failure
+
+    @property
+    def step(self) -> Step | None:
+        """The step that fails, if it's a step."""
+        return self.failure.operand if isinstance(self.failure.operand, Step) else None
+
+    @property
+    def context(self) -> Context:
+        """The context of the operand at fault; for a step, that of its traversal."""
+        return self.attribute.context_of(self.failure.node if self.step else self.failure.operand).unwrapped
+
+    @property
+    def position(self) -> tuple[Traversal, int]:
+        """The traversal and the index of the step that fails."""
+        assert isinstance(self.failure.node, Traversal)
+        return self.failure.node, self.failure.node.steps.index(self.step)
+
+    @property
+    def is_at_first_step(self) -> bool:
+        return self.step is not None and self.position[1] == 0
+
+    @property
+    def splat(self) -> Splat | None:
+        """The innermost splat that applies the failing step to its elements."""
+        if self.step is None:
+            return None
+        _, at = self.position
+        for splat in reversed(splats(self.context)):
+            if splat.site.marker < at < splat.site.each_end:
+                return splat
+        return None
+
+    @property
+    def name(self) -> str | None:
+        """The attribute that the failing step reads."""
+        if self.step is None:
+            return None
+        name = step_name(self.step)
+        if name and name.isdecimal():
+            return None  # `x["0"]` is an index.
+        return name
+
+    @property
+    def kind(self) -> ErrorKind:
+        kind = self.failure.kind
+        if self.step is None or kind is FailureKind.NULL:
+            return ErrorKind.MISMATCH
+        if self.failure.actual.is_sequence:
+            return ErrorKind.MISSING_SPLAT if kind is FailureKind.TYPE else ErrorKind.MISMATCH
+        if self.name is not None:
+            return ErrorKind.UNKNOWN_ATTRIBUTE
+        return ErrorKind.SPLAT_INDEX if self.splat else ErrorKind.MISMATCH
+
+    @property
+    def provenance(self) -> Provenance | None:
+        """The splat or `for` that the failing operation uses the result of."""
+        failure = self.failure
+        if self.step:
+            return failure.actual.provenance
+        operands = [failure.actual]
+        is_result_refused = failure.demand is Demand.ATTRIBUTE  # In `ami = concat(…)`, the call itself works.
+        if not is_result_refused and isinstance(failure.node, Call | Conditional):
+            # In `concat(x[*].id, "a")`, the splat isn't the operand at fault.
+            operands += filter(None, map(self.attribute.inference.value_of, children(failure.node)))
+        return next((operand.provenance_within for operand in operands if operand.provenance_within), None)
+
+    @property
+    def repeated_block(self) -> Declaration | None:
+        """The block whose instances the operand takes as a list, like a splat: `one(x).id`, `element(x, 0)`."""
+        node = unwrap(self.position[0].source) if self.step else self.context.expression
+        match node:
+            case Call(name="one", arguments=(instances,)):
+                node = instances
+        block = whole_block(self.context, node)
+        if block is None or block.repetition is Repetition.SINGLE:
+            return None
+        return block
+
+    @property
+    def iterator(self) -> str | None:
+        """The name of the iterator, or `each`, if the failing step comes right after it: `disk.name`."""
+        if not self.is_at_first_step:
+            return None
+        iteration = binding_iteration(self.context)
+        if iteration and iteration.is_block:
+            (name,) = iteration.names
+            return name
+        return None
+
+    @property
+    def always_fails(self) -> bool:
+        """Whether the failure happens in every instance of its block, also with the defaults."""
+        is_unconditional = self.failure.guard.undecided <= {GuardKind.BLOCK}
+        return is_unconditional and self.recurs_in(self.attribute.by_default) is not None
+
+    @property
+    def is_typo(self) -> bool:
+        return self.name is not None and is_typo(self.failure.actual, self.name)
+
+    @property
+    def unfinished_name_end(self) -> RelOffset | None:
+        """The end of the missing name in its section, if an attribute starts with that name."""
+        if not isinstance(self.step, AttributeStep):
+            return None
+        if any(name.startswith(self.step.name) for name in attribute_names(self.failure.actual)):
+            return self.context.span(self.step).end
+        return None
+
+    def recurs_in(self, attribute: AttributeContext) -> Failure | None:
+        """Returns the failure of the same operand in another inference of the attribute."""
+        for failure in attribute.inference.failures:
+            if failure.operation == self.failure.operation:
+                return failure
+        return None
+
+
+def error_sites(attribute: AttributeContext) -> list[ErrorSite]:
+    """Returns all failures of an attribute."""
+    if attribute.takes_addresses:
+        return []
+    return [ErrorSite(attribute, failure) for failure in attribute.inference.failures]
+
+
+def failures_at(context: Context) -> tuple[Failure, ...]:
+    """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
+    sites = [*error_sites(context.attribute), *error_sites(context.attribute.by_default)]
+    node = context.unwrapped.node
+    return tuple(site.failure for site in sites if site.context.node is node)

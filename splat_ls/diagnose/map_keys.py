@@ -1,0 +1,46 @@
+"""Recognizes code that reads an attribute of a map's elements from the map itself."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.type_errors import is_declared
+from splat_ls.evaluate.evaluate import apply_steps
+from splat_ls.intent.single_objects import is_one_object
+from splat_ls.intent.typos import attribute_names
+from splat_ls.semantic.references import prefix
+from splat_ls.splat.text import equivalent_steps
+from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, has_splat
+
+
+class SkippedKey(NamedTuple):
+    """The parts of `var.sites.disk.size`: the map, the name after it, and the code of all steps after it."""
+
+    collection: Expression
+    name: str
+    steps: str
+
+
+def skipped_key(site: ErrorSite) -> SkippedKey | None:
+    """Returns where a failing traversal lacks a key.
+
+    A map's type allows any key, so `var.sites.name` is a site, and only its use as a string fails.
+    """
+    context = site.context
+    node = context.node
+    if not site.failure.kind.is_about_type or not isinstance(node, Traversal) or has_splat(node):
+        return None
+    for at, step in enumerate(node.steps):
+        collection = prefix(node, at)
+        value = context.value(collection)
+        if not isinstance(step, AttributeStep) or not value.is_map or step.name in attribute_names(value):
+            continue
+        if not all(step.name in attribute_names(member) for member in value.members or [value.each]):
+            continue
+        if is_one_object(value) and is_declared(context.module, value):
+            continue  # `object({ disk = object({ size = number }) })` isn't meant as a map.
+        # In `var.sites.name.nmae`, there's a site called "name".
+        if apply_steps(value.each, node.steps[at:], context.scope).error is None:
+            return SkippedKey(collection, step.name, steps=equivalent_steps(node, context.source_text, at))
+    return None

@@ -1,0 +1,278 @@
+"""Describes failures in the user's terms. No message contains a value, only code and types."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import takewhile
+from typing import Final
+
+from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
+from splat_ls.diagnose.map_keys import skipped_key
+from splat_ls.functions.signatures import signature
+from splat_ls.intent.single_objects import is_assigned_block
+from splat_ls.semantic.context import Context
+from splat_ls.splat.site import Role
+from splat_ls.splat.text import equivalent_steps, one_line
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    For,
+    IndexStep,
+    ObjectItem,
+    TemplateFor,
+    Tuple,
+    Unary,
+    Variable,
+    has_splat,
+    key_name,
+)
+from splat_ls.text.markup import code_span
+from splat_ls.value.convert import Fit, fit, missing_attribute
+from splat_ls.value.failure import Demand, FailureKind
+from splat_ls.value.guard import GuardKind
+from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
+from splat_ls.value.value import Tristate, Value
+
+_MAX_CODE: Final = 40
+_COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
+_WRONG_VALUES: Final = {
+    "formatlist": "takes lists of the same length",
+    "index": "finds no such element",
+    "slice": "takes indexes within the list",
+    "zipmap": "takes one key for each value",
+}
+
+
+def as_code(text: str) -> str:
+    """Returns code for use in a sentence: on one line, and only its end if it's long."""
+    text = one_line(text)
+    if len(text) <= _MAX_CODE:
+        return code_span(text)
+    earliest = len(text) + 1 - _MAX_CODE
+    for offset in range(earliest, len(text)):
+        starts_word = text[offset].isalpha() and text[offset - 1] in ' .(["_-'
+        if starts_word:
+            return code_span(f"…{text[offset:]}")
+    return code_span(f"…{text[earliest:]}")
+
+
+def short_code(text: str) -> str | None:
+    """Returns code for use in a sentence, or None if it would have to be cut."""
+    return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
+
+
+def as_clause(sentence: str) -> str:
+    """Returns a sentence for use inside another one."""
+    return sentence[0].lower() + sentence[1:]
+
+
+def describe(site: ErrorSite) -> str:
+    """Returns the cause of a failure in one short sentence."""
+    failure = site.failure
+    node = failure.node
+    if skipped := skipped_key(site):
+        collection = as_code(site.context.one_line_of(skipped.collection))
+        return f"{collection} is a map, so it needs a key before {as_code(skipped.name)}"
+    if site.step:
+        return _describe_step(site)
+    if failure.kind is FailureKind.TYPE:
+        return _describe_mismatch(site)
+    operand = as_code(site.context.one_line_of())
+    match failure.kind, node:
+        case FailureKind.EMPTY, Call(name=name) if failure.operand is node:
+            return f"All arguments of `{name}` are empty"
+        case FailureKind.EMPTY, _:
+            return f"{operand} is empty"
+        case FailureKind.NULL, _ if site.context.value().members:
+            return f"{operand} contains null"
+        case FailureKind.NULL, _:
+            return f"{operand} is null"
+        case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
+            return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
+        case _, Call(name="one"):
+            return "`one` takes at most one element, but there are several"
+        case _, Call(name=name):
+            return f"`{name}` {_WRONG_VALUES.get(name, 'fails for this value')}"
+        case _, For():
+            return "Several elements have the same key"
+        case _ if has_splat(node):
+            return "The results have different types"
+    return f"{operand} has no result"
+
+
+def describe_catch(site: ErrorSite) -> str | None:
+    """Returns the effect of a failure on the `try` or `can` around it, None if nothing catches it."""
+    call = site.context.enclosing_try
+    if call is None:
+        return None
+    inner_guards = takewhile(lambda guard: guard.kind is not GuardKind.CATCH, site.failure.guard)
+    is_certain = site.failure.is_uniform and all(guard.holds is Tristate.YES for guard in inner_guards)
+    if call.name == "can":
+        return "`can` is always false" if is_certain else "`can` hides this"
+    if site.context.node.start >= call.arguments[-1].start:
+        return None  # The last argument has no fallback.
+    return "the fallback always wins" if is_certain else "the fallback hides this"
+
+
+def a_kind(type_: Type) -> str:
+    """Returns the kind of a type with its article: `a list`, `an object`."""
+    noun = _noun(type_)
+    return f"an {noun}" if noun[0] == "o" else f"a {noun}"
+
+
+def _noun(type_: Type) -> str:
+    """People call a tuple a list, and an object with arbitrary keys a map."""
+    if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
+        return str(type_.kind.value)
+    nouns = sorted({_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds})
+    *others, last = nouns or ["value"]
+    return f"{', '.join(others)} or {last}" if others else str(last)
+
+
+def _describe_step(site: ErrorSite) -> str:
+    """Returns the sentence for an attribute or index that a value doesn't have."""
+    failure = site.failure
+    node, at = site.position
+    step = as_code(site.name or equivalent_steps(node, site.context.source_text, at, at + 1))
+    path = _path_before_step(site)
+    subject = as_code(path) if path else None
+
+    if site.iterator:
+        return f"{subject} only has `key` and `value`"
+    if failure.kind is FailureKind.NULL:
+        return f"{subject or 'An element'} is null"
+    if site.kind is ErrorKind.SPLAT_INDEX:
+        return f"{step} applies to each {subject or 'element'}, not to the list"
+    if failure.kind is FailureKind.TYPE:
+        return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
+    if failure.actual.length == 0:
+        return f"{subject or 'Each element'} is empty"
+    is_loop_variable = at == 0 and isinstance(node.source, Variable)
+    if subject and not is_loop_variable:
+        return f"{subject} has no {step}"
+
+    splat = site.splat
+    if splat and splat.role is not Role.LIST:
+        return f"{as_code(splat.source_text)} has no {step}"  # `var.host[*].nmae` has no elements to speak of.
+    is_mixed = splat and any(member.names != failure.actual.names for member in splat.source_value.members)
+    if is_mixed or not failure.is_uniform:
+        return f"An element has no {step}"
+    return f"The elements have no {step}"
+
+
+def _path_before_step(site: ErrorSite) -> str:
+    """Returns the code before a failing step, from the last `*` on: `nics` for the `ip` of `var.hosts[*].nics.ip`."""
+    node, at = site.position
+    text = site.context.source_text
+    if site.splat is None:
+        return one_line(text[node.start : node.steps[at].start])
+    return one_line(equivalent_steps(node, text, site.splat.site.marker + 1, at)).removeprefix(".")
+
+
+def _describe_mismatch(site: ErrorSite) -> str:
+    """Returns the sentence for an operand of the wrong type."""
+    failure = site.failure
+    context = site.context
+    if failure.expected is None:
+        function = context.text.partition("(")[0].strip()
+        return f"The arguments of `{function}` have different types"
+
+    may_have_tfvars = context.module.by_default is context.module
+
+    def may_name_keys(value: Value) -> bool:
+        is_declared = failure.demand is Demand.ATTRIBUTE  # Then the name comes from the expected type.
+        return is_declared or may_show(value, Detail.KEYS, from_tfvars=may_have_tfvars)
+
+    expected, actual = _contrast(failure.expected, failure.actual, may_name_keys)
+    if failure.demand is Demand.OTHER_RESULT:
+        if actual == expected:
+            return "The results have different types"
+        return f"One result is {actual}, the other {expected}"
+    if context.is_in_string:
+        return f"Can't insert {actual} into a string"
+    if is_assigned_block(context):
+        return f"{as_code(context.placed.attribute.name)} takes no object. A nested block is written without `=`"
+    if _is_meant_to_be_joined(context, failure.actual):
+        return f"`+` can't join {_noun(failure.actual.type)}s"
+
+    if isinstance(call := context.consumer, Call):
+        if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
+            return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
+        takes_any_elements = failure.expected.element == UNTYPED
+        if takes_any_elements and _is_same_collection(failure.expected, failure.actual.type):
+            return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
+        known = signature(call.name)
+        if known and not known.parameters and not call.expand:
+            expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
+    if actual == expected:
+        return f"{_requirement(context)} {expected} of another type"  # The difference is too deep to name.
+    return f"{_requirement(context)} {expected}, not {actual}"
+
+
+def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
+    """Returns whether `+` is used to concatenate, as in `"a" + name` or `ids + more`, but not `ports + 1`."""
+    match operand.consumer:
+        case Binary(operator="+", left=left, right=right):
+            other = operand.outer.parent.value(right if left is operand.outer.node else left)
+            adds_number = value.is_collection and other.type.kind is Kind.NUMBER and other.error is None
+            return not adds_number and value.type.kind is not Kind.BOOL
+    return False
+
+
+def _is_same_collection(first: Type, second: Type) -> bool:
+    """Returns whether two types can both be sequences, or both maps."""
+    return any(first.kinds & kinds and second.kinds & kinds for kinds in (SEQUENCES, MAPS))
+
+
+def _requirement(context: Context) -> str:
+    """Returns the start of a sentence about the type that a node must have: `` `join` takes``."""
+    node = context.outer.node
+    match context.consumer:
+        case Call(name="lookup", arguments=(_, _, default)) if default is node:
+            return "The default of `lookup` must be"
+        case Call(name=name) | Unary(operator=name) | Binary(operator=name):
+            return f"`{name}` takes"
+        case For(source=source) | TemplateFor(source=source) if source is node:
+            return "`for` takes"
+        case For(key=key) | ObjectItem(key=key) if key is node:
+            return "A key must be"
+        case ObjectItem() as item:
+            return f"{as_code(key_name(item) or context.one_line_of(item.key))} takes"
+        case Tuple():
+            return "This element must be"
+        case IndexStep():
+            return "The index must be"
+        case None if context.placed.blocks[-1].type == "output":
+            return "The output takes"
+        case None:
+            return f"{as_code(context.placed.attribute.name)} takes"
+    return "A condition must be"
+
+
+def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bool]) -> tuple[str, str]:
+    """Returns the expected and the actual type, just deep enough to show the difference."""
+    wanted = a_kind(expected)
+    given = a_kind(actual.type)
+    if not _is_same_collection(expected, actual.type):
+        return wanted, given
+    if name := missing_attribute(actual, expected):
+        return f"{wanted} with {as_code(name)}", f"{given} without it"
+
+    members = actual.members or (actual.each,)
+    keys = actual.names or range(len(members))
+    for key, member in zip(keys, members, strict=True):
+        if fit(member, expected.member(key)) is Fit.POSSIBLE:
+            continue
+        inner_wanted, inner_given = _contrast(expected.member(key), actual.inherited(member), may_name_keys)
+        if expected.attributes and may_name_keys(actual):
+            return f"{wanted} with {inner_wanted} as {as_code(str(key))}", f"{given} with {inner_given}"
+        if actual.is_map:
+            given = wanted  # An object converts to a map, so that isn't the difference.
+        return f"{wanted} of {_plural(inner_wanted)}", f"{given} of {_plural(inner_given)}"
+    return wanted, given
+
+
+def _plural(phrase: str) -> str:
+    _article, noun, *rest = phrase.split()
+    return " ".join([f"{noun}s", *rest])

@@ -1,0 +1,166 @@
+"""Selects the failures that the author doesn't expect."""
+
+from __future__ import annotations
+
+from splat_ls.diagnose.error_site import ErrorSite, error_sites
+from splat_ls.intent.typos import is_other_short_word
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import binding_iteration
+from splat_ls.semantic.references import leading_address
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    Number,
+    Object,
+    Template,
+    Traversal,
+    Tuple,
+    mentions,
+    walk,
+)
+from splat_ls.text.span import RelOffset, TextEdit
+from splat_ls.value.failure import Failure, FailureKind
+from splat_ls.value.guard import Guard, GuardKind
+from splat_ls.value.type import BOOL, NUMBER, Kind, Type
+from splat_ls.value.value import Tristate, Value
+
+
+def type_errors(attribute: AttributeContext) -> list[ErrorSite]:
+    """Returns the failures that the author doesn't expect, in source order."""
+    sites = [site for site in error_sites(attribute) if not is_intended(site)]
+    return sorted(sites, key=lambda site: site.failure.operand.start)
+
+
+def is_repaired_by(site: ErrorSite, changed: Context, code: str) -> bool:
+    """Returns whether the failure goes away if a node of this or another attribute is replaced."""
+    module = AttributeContext(site.attribute.module, changed.placed).edited([TextEdit(changed.span(), code)]).module
+    after = AttributeContext(module, site.attribute.placed)
+    failing = [remaining.failure.operand for remaining in type_errors(after)]
+    if site.attribute.identity != changed.attribute.identity:
+        return all(operand is not site.failure.operand for operand in failing)
+
+    # The attribute has been parsed again, so only its position identifies the operand.
+    def moved(offset: RelOffset) -> RelOffset:
+        if offset < changed.node.end:
+            return offset
+        return offset + len(code) - len(changed.text)
+
+    position = (moved(site.failure.operand.start), moved(site.failure.operand.end))
+    return all((operand.start, operand.end) != position for operand in failing)
+
+
+def would_parse_strings(actual: Value, expected: Type) -> bool:
+    """Returns whether strings are used as numbers or bools. `max(x[*].name...)` type-checks, but isn't meant."""
+    while expected.element:
+        expected = expected.element
+    while actual.is_sequence:
+        actual = actual.each
+    return expected in (NUMBER, BOOL) and actual.type.kind is Kind.STRING
+
+
+def is_intended(site: ErrorSite) -> bool:
+    """Returns whether the author expects a failure, and handles it with `try`, `can` or a condition."""
+    failure = site.failure
+    open_conditions = failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}
+    if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
+        return False
+
+    if _is_assertion(site) or _is_type_test(site):
+        return True
+    if not failure.is_uniform:
+        return True  # It works for other elements: `[for s in local.sites : try(s.alias, null)]`.
+    if GuardKind.CATCH in open_conditions:
+        return True  # It's a fallback that may never be needed: `b` in `try(a, b)`.
+    if any(_probes_type(guard) for guard in failure.guard):
+        return True  # The author tests the type first: `can(v.name) ? v.name : v`.
+
+    # An object literal may gain an optional key or a second form later. A declared type can't.
+    allows_other_form = failure.kind is FailureKind.ATTRIBUTE or _has_other_reading(site.context)
+    if allows_other_form and not _has_declared_type(site):
+        if site.name and not failure.actual.has_schema and is_other_short_word(failure.actual, site.name):
+            return True  # `try(local.user.uid, 0)` next to `gid`. A provider's attributes aren't optional like that.
+        return not site.is_typo
+
+    # Guards are meant for null, empty and missing values. These two failures happen with any input.
+    if failure.kind.is_about_type:
+        return False
+    match failure:
+        case Failure(kind=FailureKind.VALUE, node=Call(name="one")):
+            return False  # `one` gets several elements.
+    return True
+
+
+def _is_in_optional_block(site: ErrorSite) -> bool:
+    """Returns whether a block only exists if a test passes, which may be about the value that fails in it.
+
+    With `for_each = each.value.kind == "disk" ? [1] : []`, `each.value.size` is only read for disks.
+    """
+    iteration = binding_iteration(site.context)
+    for guard in site.failure.guard:
+        if guard.holds is not Tristate.UNKNOWN or guard.condition is None:
+            continue
+        if iteration and mentions(guard.condition, iteration.names[-1]):
+            return True
+        if _is_assertion(site):
+            return True  # `count = ok ? 0 : 1` around `tobool("Set a name")`
+    return False
+
+
+def _is_assertion(site: ErrorSite) -> bool:
+    """Returns whether a branch fails on purpose, to show a message: `ok ? true : tobool("Set a name")`."""
+    match site.failure.node:
+        case Call(name="tobool" | "tonumber"):
+            return site.failure.actual.type.kind is Kind.STRING
+        case Binary(left=Number(), right=Template()) | Binary(left=Template(), right=Number()):
+            return True  # `1 / "Set a name"`
+        case Traversal(source=Tuple(items=()) | Object(items=())):
+            return True  # `[]["Set a name"]`
+    return False
+
+
+def _is_type_test(site: ErrorSite) -> bool:
+    """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`."""
+    match site.failure.node:
+        case Call(name="tobool" | "tolist" | "tomap" | "tonumber" | "toset" | "tostring"):
+            return site.failure.guard.is_caught and not site.provenance
+        case Call() as call if (test := site.context.enclosing_try) and test.name == "can":
+            return test.arguments[0] is call and not site.provenance  # `can(keys(var.zones))`
+    return False
+
+
+def _has_other_reading(context: Context) -> bool:
+    """Returns whether a value that fails in `try` is also read by a later argument: `try(v.name, v)`."""
+    call = context.enclosing_try
+    if call is None:
+        return False
+    later = [argument for argument in call.arguments if argument.start > context.node.start]
+    if iteration := binding_iteration(context):
+        return any(mentions(argument, iteration.names[-1]) for argument in later)
+    address = leading_address(context.node)
+    if address is None:
+        return False
+    return any(leading_address(node) == address for argument in later for node in walk(argument))
+
+
+def _probes_type(guard: Guard) -> bool:
+    """Returns whether a guard is an undecided condition with a `can` in it."""
+    if guard.kind is GuardKind.BLOCK or guard.condition is None or guard.holds is not Tristate.UNKNOWN:
+        return False
+    return any(isinstance(node, Call) and node.name == "can" for node in walk(guard.condition))
+
+
+def _has_declared_type(site: ErrorSite) -> bool:
+    """Returns whether an object's attributes are fixed, unlike those of an object literal."""
+    if site.iterator:
+        return True
+    actual = site.failure.actual
+    if actual.provenance:
+        return False  # `[for host in var.hosts : { name = host.name }]` builds its own objects.
+    return is_declared(site.attribute.module, actual)
+
+
+def is_declared(module: Module, value: Value) -> bool:
+    """Returns whether a value comes from a variable or a block, not from a literal in a local or an output."""
+    origin = module.declaration(value.origin)
+    return origin is not None and origin.block.type not in ("locals", "output")

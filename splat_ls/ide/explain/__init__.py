@@ -1,0 +1,1 @@
+"""Puts code into words, for hovers and `splat-ls explain`."""

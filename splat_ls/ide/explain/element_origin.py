@@ -1,0 +1,70 @@
+"""Traces the elements of a collection back through the code that only selects them or makes them optional."""
+
+from __future__ import annotations
+
+from splat_ls.ide.explain.wording import each_element_of, elements, quoted_code, value_noun
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, Variable, unwrap
+
+
+def element_origin(collection: Context) -> str | None:
+    """Says what a loop variable or `each.value` is: ``each element of `var.disks` ``. None if there's no telling."""
+    origin = _origin(collection)
+    match origin.node:
+        case For(source=source, body=body, grouping=False):
+            owner = _an_element_of(_origin(origin.inside(source).unwrapped))
+            return f"the {value_noun(origin.inside(body))} built for {owner}" if owner else None
+    if element := only_element(origin):
+        code = quoted_code(element)
+        return f"the only element, {code}" if code else None
+    if origin is not collection:
+        return _an_element_of(origin)  # Not "each": some may be left out.
+    return each_element_of(origin) if quoted_code(origin) else None
+
+
+def nonempty_branch(context: Context) -> Context:
+    """Returns the `x` of `on ? x : []` or `off ? {} : x`, and any other node as it is."""
+    match context.node:
+        case Conditional(yes=yes, no=no) if _is_empty_literal(no):
+            return context.inside(yes).unwrapped
+        case Conditional(yes=yes, no=no) if _is_empty_literal(yes):
+            return context.inside(no).unwrapped
+    return context
+
+
+def only_element(collection: Context) -> Context | None:
+    """Returns the `x` of `[x]`, `toset([x])` or `{ this = x }`."""
+    match collection.node:
+        case Tuple(items=(element,)):
+            return collection.inside(element).unwrapped
+        case Object(items=(item,)):
+            return collection.inside(item.value).unwrapped
+        case Call(name="toset", arguments=(list_,), expand=False):
+            return only_element(collection.inside(list_).unwrapped)
+    return None
+
+
+def _an_element_of(collection: Context) -> str | None:
+    code = quoted_code(collection)
+    return f"an {elements(collection, collection.expression).name} of {code}" if code else None
+
+
+def _origin(collection: Context) -> Context:
+    """Returns the innermost expression that has all elements of a collection."""
+    match collection.node:
+        case Conditional() if (branch := nonempty_branch(collection)) is not collection:
+            return _origin(branch)
+        case Call(name="toset", arguments=(list_,), expand=False):
+            return _origin(collection.inside(list_).unwrapped)
+        case Call(name="try" | "coalesce", arguments=(first, fallback)) if _is_empty_literal(fallback):
+            return _origin(collection.inside(first).unwrapped)
+        case For(body=Variable(name=name), grouping=False) as loop if name == loop.value_name:
+            return _origin(collection.inside(loop.source).unwrapped)  # `{ for disk in var.disks : disk.name => disk }`
+    return collection
+
+
+def _is_empty_literal(node: Expression) -> bool:
+    match unwrap(node):
+        case Tuple(items=()) | Object(items=()) | Call(name="toset", arguments=(Tuple(items=()),)):
+            return True
+    return False

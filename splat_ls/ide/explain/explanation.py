@@ -1,0 +1,88 @@
+"""Explains a splat, a `for` or a function around one: in words, in other code, and by its type and value."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from splat_ls.ide.explain.call_sentence import call_sentence, is_in_pipeline
+from splat_ls.ide.explain.loop_sentence import loop_sentence
+from splat_ls.ide.explain.mistake import find_caveat, find_mistake
+from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of
+from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import Splat, splats
+from splat_ls.splat.from_for import from_for
+from splat_ls.splat.site import Role
+from splat_ls.splat.to_for import to_for
+from splat_ls.syntax.nodes import Call, For, Traversal
+from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.value import Nullness
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """The content of a hover, or of `explain`.
+
+    `sentence` has code in backticks, and may be empty. If it ends in a colon, it announces `equivalent`, such as a fix.
+    """
+
+    sentence: str = ""
+    equivalent: str | None = None
+    shape: Shape = field(default_factory=Shape)
+    is_mistake: bool = False
+
+    @property
+    def is_empty(self) -> bool:
+        return self == Explanation()
+
+
+def explain(context: Context) -> Explanation | None:
+    """Returns a node's mistake, or else its meaning. None unless it's a splat, a `for` or a function around one."""
+    explanation = meaning(context)
+    if explanation is None:
+        return None
+    if mistake := find_mistake(context):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+    if caveat := find_caveat(context):
+        explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
+    shape = shape_of(context)
+    if explanation.sentence and is_untyped(context.value()):
+        shape = replace(shape, type=None)  # The sentence says as much.
+    return replace(explanation, shape=shape)
+
+
+def meaning(context: Context) -> Explanation | None:
+    """Returns the sentence and the equivalent for a splat, a `for` or a function around one that doesn't fail."""
+    match node := context.node:
+        case Traversal() if found := splats(context):
+            for splat in found:
+                if splat.role is Role.MAP:
+                    return _wrapped_map(splat)
+            if any(splat.role is Role.UNKNOWN and not splat.site.each_steps for splat in found):
+                return Explanation(splat_sentence(found))  # A `for` fails just where `var.untyped[*]` is needed.
+            return Explanation(splat_sentence(found), equivalent=to_for(node, context.source_text, context.scope))
+        case For():
+            return Explanation(loop_sentence(context, node), equivalent=_equivalent_splat(context, node))
+        case Call() if is_in_pipeline(context, node):
+            return Explanation(call_sentence(context, node))
+    return None
+
+
+def _equivalent_splat(context: Context, loop: For) -> str | None:
+    code = from_for(loop, context.source_text, context.scope)
+    if code is None:
+        return None
+    splat = parse_expression(code)
+    if splat and context.value(splat).error:
+        return None  # Unlike its loop, `hosts[*].disk[*].size` fails if only some disks are null.
+    return code
+
+
+def _wrapped_map(splat: Splat) -> Explanation:
+    """Explains the splat of a map, which may be on purpose: `concat(var.tags[*], [])`."""
+    if splat.site.each_steps or splat.site.rest or splat.site.outer:
+        return Explanation(f"{source_phrase(splat)} is a map, not a list")
+    source = splat.source_text
+    if splat.source_value.null is Nullness.NEVER:
+        return Explanation(WHOLE_MAP, equivalent=f"[{source}]")
+    return Explanation(f"{WHOLE_MAP}, or an empty list if it's null", equivalent=f"{source} == null ? [] : [{source}]")

@@ -1,0 +1,154 @@
+"""Finds what's wrong with a node, so that a hover agrees with the findings next to it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.messages import as_clause, as_code, describe
+from splat_ls.diagnose.null_defaults import may_splat_null
+from splat_ls.evaluate.inference import Expectation, infer
+from splat_ls.fixes.fix import Fix
+from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
+from splat_ls.lint.checker import check_attribute
+from splat_ls.lint.finding import Finding
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.rules import RULES
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import splats
+from splat_ls.splat.loop_variables import free_names
+from splat_ls.splat.site import Role, splat_sites
+from splat_ls.splat.to_for import to_for
+from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Traversal
+from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.failure import Demand
+from splat_ls.value.guard import UNGUARDED
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Tristate
+
+_MISREADINGS: Final = frozenset({"invalid-splat", "map-splat", "single-value-splat"})
+"""The rules about a splat or `for` that doesn't do what it seems to, even if its inference has no failure."""
+_CAVEATS: Final = frozenset({"fails-by-default", "nullable-list-splat"})
+"""The rules about code that only fails with some inputs."""
+
+
+@dataclass(frozen=True, slots=True)
+class Mistake:
+    """A sentence about a mistake, and the code that it announces, if any."""
+
+    sentence: str
+    code: str | None = None
+    finding: Finding | None = None
+    """The warning or error that reports it."""
+
+
+def find_mistake(context: Context) -> Mistake | None:
+    """Returns the first mistake in a node."""
+    sites = failures_in(context)
+    for finding in _findings(context):
+        subject = context.attribute.expression_at(finding.span)
+        if subject is None or finding.code in _CAVEATS:
+            continue
+        site = next((site for site in sites if site.context.node is subject.node), None)
+        is_serious = finding.severity.reaches(Severity.WARNING)
+        if site and is_serious:
+            return _from_finding(subject, finding, fails=_makes_fail(site, context))
+        if site and finding.code == "unknown-attribute":
+            return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
+        if is_serious and subject.node is context.node and finding.code in _MISREADINGS:
+            return _from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
+
+    for site in sites:
+        if _makes_fail(site, context):
+            # The author allows for it, as in `try(local.mixed[*].id, [])`, or its cause is reported elsewhere.
+            return Mistake(describe(site))
+    return None
+
+
+def find_for_each_mistake(for_each: Context) -> Mistake | None:
+    """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
+    for finding in _findings(for_each):
+        if finding.code == "for-each-list":
+            return _from_finding(for_each, finding, fails=True)
+    return None
+
+
+def find_caveat(context: Context) -> str | None:
+    """Returns the sentence that says with which inputs a splat fails."""
+    for splat in splats(context):
+        if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
+            return f"Fails when {as_code(splat.source_text)} is null"
+    return None
+
+
+def failures_in(context: Context) -> list[ErrorSite]:
+    """Returns the failures of a node and its parts, but not those of its use."""
+    node = context.node
+    failures = context.attribute.inference.failures
+    if context.guard.reach is Tristate.NO and isinstance(node, Expression):
+        # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
+        failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
+    inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
+    return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
+
+
+def _findings(context: Context) -> Sequence[Finding]:
+    """Returns the findings of a node's attribute. Code still fails if its rule is off, so settings don't count."""
+    return check_attribute(context.attribute, RULES, Settings())
+
+
+def _makes_fail(site: ErrorSite, context: Context) -> bool:
+    """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
+    if isinstance(context.node, Expression) and context.value().error:
+        return True
+    failing = context.attribute.context_of(site.failure.node)
+    between = failing.parents[len(context.parents) :]
+    return not any(isinstance(parent, Conditional) or parent is failing.enclosing_try for parent in between)
+
+
+def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
+    """Words a finding for a hover, with the code that explains or repairs it."""
+    sentence = finding.message
+    if finding.code == "map-splat":
+        sentence = _map_sentence(subject, fails=fails)
+    if fails:
+        sentence = f"Fails: {as_clause(sentence)}"
+
+    if finding.code == "legacy-splat-index" and isinstance(subject.node, Traversal):
+        # For `x.*.nics[0].ip`, the loop shows where the index really goes.
+        loop = to_for(subject.node, subject.source_text, subject.scope)
+        return Mistake(f"{sentence}, like this:", code=loop, finding=finding)
+    if not finding.fixes:
+        return Mistake(sentence, finding=finding)
+    return Mistake(f"{sentence}. Probably meant:", code=_as_for(subject, finding.fixes[0]), finding=finding)
+
+
+def _map_sentence(subject: Context, *, fails: bool) -> str:
+    """Returns a shorter sentence than the finding's, which editors show in the same popup."""
+    splat = next(splat for splat in splats(subject) if splat.role is Role.MAP)
+    source = splat.source_value
+    kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
+    sentence = f"{source_phrase(splat)} is {kind}"
+    if fails:
+        return sentence
+    return f"{sentence}, not a list" if splat.site.each_steps else WHOLE_MAP
+
+
+def _as_for(subject: Context, fix: Fix) -> str:
+    """Returns the replacement of a fix, as a `for` if it's one splat in place of another."""
+    code = fix.replacement
+    if not splats(subject):
+        return code
+    match parse_expression(code):
+        case Call(name="values", arguments=(map_,)):
+            name = next(free_names(map_, subject.scope.bound))
+            return f"[for {name} in {code[map_.start : map_.end]} : {name}]"
+        case Traversal(source=Call(name="values", arguments=(map_,)) as call, steps=(FullSplatStep(), *_)) as splat:
+            # A `for` visits a map in the same order as `values`, so it doesn't need the call.
+            loop = to_for(splat, code, subject.scope)
+            return loop.replace(code[call.start : call.end], code[map_.start : map_.end], 1)
+        case Traversal() as splat if splat_sites(splat):
+            return to_for(splat, code, subject.scope)
+    return code

@@ -1,0 +1,120 @@
+"""Explains the names that carry data through a pipeline: loop variables, locals, `for_each` and `each.value`."""
+
+from __future__ import annotations
+
+from splat_ls.ide.explain.element_origin import element_origin, nonempty_branch
+from splat_ls.ide.explain.explanation import Explanation, explain
+from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
+from splat_ls.ide.explain.shape import shape_of
+from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.resolve import repetition_of
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import binding_iteration, local_value
+from splat_ls.splat.site import step_name
+from splat_ls.splat.text import equivalent_steps
+from splat_ls.syntax.nodes import Call, For, Node, TemplateFor, Traversal, has_splat
+from splat_ls.value.type import Kind
+
+
+def explain_loop_variable(context: Context, name: str) -> Explanation | None:
+    """Explains the use of a name, None unless it's a variable of a `for`."""
+    loop = binding_iteration(context)
+    if loop is None or loop.is_block:
+        return None
+    source = loop.source.unwrapped
+    if name == loop.key_code:
+        return _explain_key(context, source, noun=key_noun(source.value(), name))
+    return _explain_element(context, source, path="")
+
+
+def explain_reference(context: Context, reference: Traversal) -> Explanation | None:
+    """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. None for other references."""
+    if context.value().error:
+        return None
+    iteration = binding_iteration(context)
+    if iteration is None:
+        return _explain_local_reference(context, reference)
+    if iteration.is_block:
+        return _explain_iterator(context, reference, for_each=iteration.source.unwrapped)
+    path = equivalent_steps(reference, context.source_text)
+    return _explain_element(context, iteration.source.unwrapped, path=path)
+
+
+def explain_attribute(attribute: AttributeContext) -> Explanation | None:
+    """Explains the name left of an `=`: `count`, `for_each`, or a local that's built from a splat or `for`."""
+    placed = attribute.placed
+    block = placed.blocks[-1]
+    if placed.attribute.value is None or attribute.root.value().error:
+        return None
+    root = attribute.root.unwrapped
+    if block.type == "locals":
+        return _explain_local(root) if _is_built_by_iteration(root) else None
+    if block.type == "dynamic" and placed.attribute.name == "for_each":
+        return explain_dynamic_block(root)
+    match repetition_of(placed):
+        case Repetition.COUNT:
+            return explain_count(root)
+        case Repetition.FOR_EACH:
+            return explain_for_each(root)
+    return None
+
+
+def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
+    """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block."""
+    is_key = step_name(reference.steps[0]) == "key"
+    is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
+    is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
+    if is_instance and (is_key or is_set) and (keys := instance_keys(for_each)):
+        return Explanation("One of the instances' keys", shape=keys)
+    if is_set or not is_key:
+        return _explain_element(context, for_each, path=equivalent_steps(reference, context.source_text, start=1))
+    # Only a `dynamic` block can go over a list by position.
+    return _explain_key(context, for_each, noun="key" if is_instance else key_noun(for_each.value()))
+
+
+def _explain_key(context: Context, collection: Context, noun: str) -> Explanation:
+    shape = shape_of(context)
+    collection = nonempty_branch(collection)
+    match collection.node:
+        case For(source=source, key=key) if key and (code := quoted_code(collection.inside(key))):
+            return Explanation(f"The key: {code}, for {each_element_of(collection.inside(source))}", shape=shape)
+    if quoted_code(collection) is None:
+        return Explanation(shape=shape)
+    return Explanation(f"The {noun} of {each_element_of(collection)}", shape=shape)
+
+
+def _explain_element(context: Context, collection: Context, path: str) -> Explanation:
+    """Explains an element of a collection, or the part of it that the steps in `path` lead to."""
+    shape = shape_of(context)
+    origin = element_origin(collection)
+    if origin is None:
+        return Explanation(shape=shape)
+    sentence = f"{of_path(path)} {origin}" if path else origin
+    return Explanation(capitalized(sentence), shape=shape)
+
+
+def _explain_local_reference(context: Context, reference: Traversal) -> Explanation | None:
+    definition = local_value(context)
+    if definition is None or not _is_built_by_iteration(definition):
+        return None
+    if len(reference.steps) > 1:
+        return Explanation(shape=shape_of(context))
+    return _explain_local(definition)
+
+
+def _is_built_by_iteration(definition: Context) -> bool:
+    """Returns whether an attribute has a splat or `for` in it, or takes its value from one."""
+    if definition.value().provenance_within:
+        return True
+    return any(isinstance(node, For | TemplateFor) or has_splat(node) for node, _ in definition.attribute.nodes(Node))
+
+
+def _explain_local(definition: Context) -> Explanation:
+    """Explains a local like its definition, without code that would only make sense there."""
+    if any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call)):
+        return Explanation(shape=shape_of(definition))  # A sentence might quote `sensitive("…")`.
+    explanation = explain(definition)
+    if explanation is None or explanation.is_mistake:
+        return Explanation(shape=shape_of(definition))
+    return Explanation(explanation.sentence, shape=explanation.shape)

@@ -1,0 +1,122 @@
+"""Explains what repeats a block or a text: `count`, `for_each` and `%{ for }`."""
+
+from __future__ import annotations
+
+from splat_ls.ide.explain.element_origin import nonempty_branch, only_element
+from splat_ls.ide.explain.explanation import Explanation
+from splat_ls.ide.explain.loop_sentence import entries_phrase
+from splat_ls.ide.explain.mistake import find_for_each_mistake, find_mistake
+from splat_ls.ide.explain.shape import Shape, is_empty_for_lack_of_input, is_untyped, shape_of
+from splat_ls.ide.explain.wording import each_element_of, public_length, quoted_code
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.instances import ANY_OBJECT, repeated
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Binary, Conditional, For, Keyword, TemplateFor, Traversal, unwrap
+from splat_ls.text.markup import code_span
+from splat_ls.value.outline import Outline
+from splat_ls.value.shown import Detail, may_show, value_outline
+from splat_ls.value.value import string_value, tuple_value
+
+
+def explain_count(count: Context) -> Explanation | None:
+    """Returns the number of instances for any caller, or else that by default."""
+    if number := _number_of_instances(count):
+        return Explanation(number)
+    number = _number_of_instances(count.by_default)
+    if number and not is_empty_for_lack_of_input(count):
+        return Explanation(f"{number} by default")
+    return None
+
+
+def explain_for_each(for_each: Context) -> Explanation:
+    """Returns the keys of a block's instances, or else what it has an instance for."""
+    if mistake := find_for_each_mistake(for_each):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+    if keys := instance_keys(for_each):
+        return Explanation("The keys of the instances", shape=keys)
+    return _explain_repeated("instance", for_each)
+
+
+def explain_dynamic_block(for_each: Context) -> Explanation:
+    """Returns what a `dynamic` block is repeated for."""
+    name = code_span("".join(for_each.placed.blocks[-1].labels))
+    return _explain_repeated(f"{name} block", for_each)
+
+
+def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
+    """Returns what a `%{ for }` repeats its text for, and how often."""
+    source = context.inside(loop.source).unwrapped
+    if mistake := find_mistake(context):
+        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+    sentence = f"The text up to `endfor`, once for {each_element_of(source)}"
+    if count := public_length(source.value()):
+        return Explanation(f"{sentence} ({count} in all)")
+    if count := public_length(source.by_default.value()):
+        return Explanation(f"{sentence} ({count} by default)")
+    return Explanation(sentence)
+
+
+def instance_keys(for_each: Context) -> Shape | None:
+    """Returns the keys for any caller, or else those by default. None if there are none to list."""
+    if keys := _known_keys(for_each):
+        return Shape(value=keys)
+    if keys := _known_keys(for_each.by_default):
+        return Shape(default=keys)
+    return None
+
+
+def _known_keys(for_each: Context) -> Outline | None:
+    keys = repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each.value()).names
+    if not keys:
+        return None
+    return value_outline(tuple_value(map(string_value, keys)))
+
+
+def _explain_repeated(noun: str, for_each: Context) -> Explanation:
+    """Says what there's an instance or a block for, if the keys aren't known."""
+    if public_length(for_each.value()) == 0:
+        return Explanation(f"No {noun}s: `for_each` is empty")
+    sentence = _how_many(noun, for_each)
+    shape = shape_of(for_each)
+    if shape.default and for_each.by_default.value().length == 0:
+        return Explanation(f"{sentence}. None by default", shape=Shape(type=shape.type))
+    is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
+    if is_only_name and not shape.value and not shape.default:
+        return Explanation()  # The sentence would only read `for_each = var.untyped` aloud.
+    return Explanation(sentence, shape=shape)
+
+
+def _how_many(noun: str, for_each: Context) -> str:
+    """Returns a sentence like ``One instance for each host, or none if `var.create` is false``."""
+    sentence = f"One {noun}"
+    collection = nonempty_branch(for_each)
+    match collection.node:
+        case For(grouping=True):
+            sentence += " for each group"
+        case For() as loop:
+            sentence += f" for {entries_phrase(collection, loop)}"
+        case _ if not only_element(collection):
+            sentence += f" for {each_element_of(collection)}"
+    match for_each.node:
+        case Conditional(condition=condition, yes=yes) if collection is not for_each:
+            clause = _clause(for_each.inside(condition).unwrapped, holds=collection.node is not unwrap(yes))
+            sentence += f", or none if {clause}"
+    return sentence
+
+
+def _clause(condition: Context, *, holds: bool) -> str:
+    """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
+    match condition.node:
+        case Binary(operator="!=", left=left, right=Keyword(name="null")) if not holds:
+            if subject := quoted_code(condition.inside(left)):
+                return f"{subject} is null"
+    code = quoted_code(condition) or "the condition"
+    return f"{code} is true" if holds else f"{code} is false"
+
+
+def _number_of_instances(count: Context) -> str | None:
+    value = count.value()
+    number = repeated(Repetition.COUNT, ANY_OBJECT, value).length
+    if number is None or not may_show(value, Detail.VALUE):
+        return None
+    return {0: "No instances", 1: "One instance"}.get(number, f"{number} instances")

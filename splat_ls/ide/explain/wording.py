@@ -1,0 +1,117 @@
+"""Phrases that the sentences about splats, loops and functions have in common."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from splat_ls.diagnose.messages import as_code
+from splat_ls.ide.explain.shape import type_of
+from splat_ls.intent.switches import is_switch
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import whole_block
+from splat_ls.splat.from_for import COUNTERS
+from splat_ls.syntax.nodes import AttributeStep, Call, Expression, Traversal, Variable, unwrap
+from splat_ls.text.markup import code_span
+from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Value
+
+_ONE_NAME: Final = re.compile(r"""\.?([\w-]+)|\["([\w-]+)"\]""")
+_MAX_QUOTED: Final = 72
+_ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
+
+
+@dataclass(frozen=True, slots=True)
+class Elements:
+    """The noun for the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
+
+    name: str
+    count: int | None = None
+    is_switch: bool = False
+
+    @property
+    def each(self) -> str:
+        if self.count in (None, 1):
+            return f"each {self.name}"
+        return f"each of the {self.count} {self.name}s"
+
+
+def elements(context: Context, source: Expression) -> Elements:
+    """Returns the elements of what a splat or a loop in `context` goes over."""
+    match unwrap(source):
+        case Call(name="values", arguments=(map_,)):
+            source = map_  # `values(aws_subnet.private)` still holds instances.
+    value = context.value(source)
+    block = whole_block(context, source)
+    return Elements(
+        name="instance" if block or value.instances else "element",
+        count=public_length(value),
+        is_switch=block is not None and is_switch(context.module, block),
+    )
+
+
+def public_length(value: Value) -> int | None:
+    """Returns the length of a collection, None if it's unknown or secret."""
+    return value.length if value.is_complete and may_show(value, Detail.KEYS) else None
+
+
+def each_element_of(source: Context) -> str:
+    """Returns ``each element of `var.zones` ``, or just `each element` if the source can't be quoted."""
+    each = f"each {elements(source, source.expression).name}"
+    code = quoted_code(source)
+    return f"{each} of {code}" if code else each
+
+
+def quoted_code(context: Context) -> str | None:
+    """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
+    code = context.one_line_of()
+    match context.node:
+        case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
+            return code_span(code)  # `var.cluster.pools` is only a name.
+    if len(code) > _MAX_QUOTED or not may_show(context.value(), Detail.TYPE):
+        return None  # `[sensitive("…")]`
+    return code_span(code)
+
+
+def key_noun(source: Value, name: str | None = None) -> str:
+    """Returns the noun for the first of two loop variables. In a set, that's the element again."""
+    if source.type.kind is Kind.SET:
+        return "value"
+    if source.is_sequence and Kind.SET not in source.type.kinds:
+        return "position"
+    if not source.is_map and name in COUNTERS:
+        return "index"  # `for i, host in var.untyped`
+    return "key"
+
+
+def value_noun(context: Context) -> str:
+    """Returns the noun for the type of a node: `string`, `list`, `object`, or just `value`."""
+    value = context.value()
+    if value.resource_type or value.is_closed:
+        return "object"
+    outer_type = str(type_of(context)).partition("(")[0]
+    return {"any": "value", "tuple": "list"}.get(outer_type, outer_type)
+
+
+def of_path(path: str) -> str:
+    """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
+    article = "the " if _ONE_NAME.fullmatch(path) else ""
+    return f"{article}{path_code(path)} of"
+
+
+def path_code(path: str) -> str:
+    """Returns steps as code in a sentence. Both `.id` and `["id"]` are `id`."""
+    if name := _ONE_NAME.fullmatch(path):
+        return code_span(name[1] or name[2])
+    return as_code(path.removeprefix("."))
+
+
+def ordinal(index: int | None) -> str | None:
+    """Returns the word for the element at an index, None if people would use a number."""
+    return _ORDINALS[index] if index is not None and 0 <= index < len(_ORDINALS) else None
+
+
+def capitalized(sentence: str) -> str:
+    return sentence[:1].upper() + sentence[1:]

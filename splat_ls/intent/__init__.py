@@ -1,0 +1,1 @@
+"""Guesses at what the author meant. They never look at a failure."""

@@ -1,0 +1,1 @@
+"""Tries candidate fixes, and decides which may be applied without asking."""

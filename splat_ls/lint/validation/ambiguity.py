@@ -1,0 +1,109 @@
+"""Recognizes valid fixes of code that the author may well have meant differently."""
+
+from __future__ import annotations
+
+from splat_ls.diagnose.error_site import error_sites
+from splat_ls.diagnose.type_errors import is_declared
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.expected_type import expectation
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.definitions import iterations
+from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
+from splat_ls.semantic.references import block_reference
+from splat_ls.semantic.splats import plain_splat
+from splat_ls.syntax.nodes import (
+    AttributeStep,
+    Call,
+    Conditional,
+    ObjectItem,
+    Tuple,
+    key_name,
+    mentions,
+)
+from splat_ls.value.type import SEQUENCES
+
+
+def has_other_reading(before: Context, after: Context) -> bool:
+    """Returns whether the replaced node could mean something else than its replacement."""
+    return (
+        _overrides_default(before)
+        or _passes_list_for_one_value(before, after)
+        or _may_lack_key(before, after)
+        or _takes_key_of_outer_loop(before, after)
+    )
+
+
+def _overrides_default(before: Context) -> bool:
+    """Returns whether a fix renames the `size` of `try(each.value.size, 10)`, which a literal may just leave out."""
+    for site in error_sites(before.attribute):
+        if site.is_typo and site.failure.guard.is_caught and site.context.contains(before):
+            return not is_declared(before.module, site.failure.actual)
+    return False
+
+
+def _passes_list_for_one_value(before: Context, after: Context) -> bool:
+    """Returns whether a fix for `map[*].id` gives all IDs to code that has no type, but seems to take one."""
+    splat = plain_splat(before)
+    new = after.value()
+    if splat is None or not splat.source_value.is_map or not new.is_collection:
+        return False
+    for use in final_uses(before, passes_on=_is_one_of_results):
+        match use.consumer:
+            case Call(name="format", expand=False):
+                return True  # `format("CN=%s", …)`
+            case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
+                return True  # `{ subnet_id = x[*].id }`
+            case None if is_opaque(use) and _is_singular(use.placed.attribute.name):
+                return True  # `password = …`
+    return False
+
+
+def _is_one_of_results(use: Context) -> bool:
+    return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
+
+
+def _is_singular(name: str) -> bool:
+    """Returns whether a name is like `password`, `address` or `status`, not `ids` or `allow_list`."""
+    return name.endswith(("ss", "us")) or not name.endswith(("s", "list"))
+
+
+def _may_lack_key(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes all instances of a `for_each` block, where one of them would fit as well."""
+    bracketed = None
+    if isinstance(before.node, Tuple) and len(before.node.items) == 1:
+        bracketed = before.inside(before.node.items[0])
+    reference = block_reference(bracketed or before)
+    if reference is None or reference.block.repetition is not Repetition.FOR_EACH:
+        return False
+    if block_reference(after) or not after.value().is_collection:
+        return False  # The fix picks an instance, or joins them all into one value.
+
+    is_repeated = any(iterations(before))
+    if bracketed and is_repeated:
+        return True  # `pool_ids = [x.id]` may mean `[x[each.value.pool].id]`.
+    if _needs_all_instances(after):
+        return False
+    if is_repeated:
+        return True  # `subnets = module.net[*].subnets` may mean `module.net[each.value.net].subnets`.
+    return isinstance(reference.key, AttributeStep) and before.consumer is not None  # `{ name = x.name }`
+
+
+def _needs_all_instances(use: Context) -> bool:
+    """Returns whether the use of a block's attribute takes a list, which suggests that no single instance is meant."""
+    if use.consuming_loop:
+        return True
+    if parameter := parameter_for(use):
+        return bool(parameter.type.kinds & SEQUENCES)  # `join(",", x.id)`
+    if use.consumer:
+        return False
+    takes_list = bool(expectation(use.module, use.placed).type.kinds & SEQUENCES)
+    return takes_list and use.value().each.is_primitive  # `subnet_ids = x.id`
+
+
+def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
+    """Returns whether a fix writes `x[zone]` in `for zone, … : [for child in … : x.id]`, where `child` may be meant."""
+    reference = block_reference(after)
+    if reference is None:
+        return False
+    names = [name for loop in after.enclosing_loops[:-1] for name in loop.names]
+    return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)

@@ -1,0 +1,76 @@
+"""Applies a candidate fix to a copy of its module."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final
+
+from splat_ls.diagnose.causes import ANY_VALUE
+from splat_ls.fixes.fix import Fix
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.syntax.nodes import Call, Expression, Literal, Object, Template, Tuple, children
+from splat_ls.text.span import Span, TextEdit
+
+_MAX_ITEMS: Final = 20
+"""In a longer list of items, the others are left out. If each has a finding, the time would grow quadratically."""
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    before: Context
+    """The innermost expression around the mistake and the edits."""
+    after: Context
+    """The same expression with the fix."""
+    masked: AttributeContext
+    """The attribute with an unknown value in that place. Its problems are those that even a perfect fix leaves."""
+
+
+def try_fix(subject: Context, fix: Fix) -> Trial | None:
+    """Applies the edits that a fix makes in a node's attribute. Returns None if the result doesn't parse."""
+    attribute = subject.attribute
+    edits = [edit for edit in fix.edits if attribute.placed.text_span.touches(edit.span)]
+    before = _enclosing(subject, edits)
+    omissions = list(_omit_other_items(before))
+    fixed = attribute.edited([*omissions, *edits])
+    if fixed.placed.attribute.value is None:
+        return None
+    masked = attribute.edited([*omissions, TextEdit(before.span(), ANY_VALUE)])
+
+    earlier_omissions = [edit for edit in omissions if edit.span.end <= before.span().start]
+    shift = _growth(earlier_omissions)
+    new_span = Span(before.span().start, before.span().end + _growth(edits)).shifted(shift)
+    after = fixed.expression_at(new_span) or fixed.root
+    return Trial(before.unwrapped, after, masked)
+
+
+def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:
+    """Returns the innermost expression that contains a node and some edits."""
+    while context.parents:
+        if isinstance(context.node, Expression) and all(context.span().contains(edit.span) for edit in edits):
+            break
+        context = context.parent
+    return context
+
+
+def _omit_other_items(context: Context) -> Iterator[TextEdit]:
+    """Yields the edits that reduce the long tuples, objects, templates and calls around a node to the item with it."""
+    for parent, child in pairwise((*context.parents, context.node)):
+        items = children(parent)
+        if len(items) <= _MAX_ITEMS:
+            continue
+        match parent:
+            case Template():
+                others = [part for part in items if part is not child and not isinstance(part, Literal)]
+                yield from (TextEdit(context.span(part), "-") for part in others)
+            case Tuple() | Object() | Call(name="concat" | "merge" | "setunion", expand=False):
+                kept = context.span(child)
+                closing = context.source_text[parent.end - 1]
+                yield TextEdit(Span(context.span(items[0]).start, kept.start), "")
+                yield TextEdit(Span(kept.end, context.span(parent).end), "\n" + closing)
+
+
+def _growth(edits: Iterable[TextEdit]) -> int:
+    """Returns how much longer some edits make a text."""
+    return sum(len(edit.text) - (edit.span.end - edit.span.start) for edit in edits)

@@ -1,0 +1,269 @@
+"""Applies each candidate fix and checks the module again, so that rules only have to list their candidates.
+
+A fix has to remove its problem and add none: in its attribute or in any that reads it, also in a called module, for any
+element or with the defaults, and even where `try` would hide a type error.
+Safe fixes aren't validated, since they keep the value.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
+from enum import Enum
+from itertools import islice
+from typing import Final, NamedTuple
+
+from splat_ls.diagnose.error_site import error_sites
+from splat_ls.diagnose.type_errors import is_intended
+from splat_ls.fixes.fix import Applicability, CauseFix, Fix, compatible, manual
+from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.settings import Severity
+from splat_ls.lint.validation.applicability import may_do_harm
+from splat_ls.lint.validation.trial import Trial, try_fix
+from splat_ls.lint.violations import recognized
+from splat_ls.module.declaration import owner_address
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.readers import affected_attributes, dependents
+from splat_ls.semantic.references import prefix
+from splat_ls.syntax.items import PlacedAttribute, attributes_in
+from splat_ls.syntax.nodes import For, IndexStep, Traversal, has_splat
+from splat_ls.value.failure import FailureKind
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Tristate
+
+MAX_FIXES: Final = 5
+_BUDGET: Final = 600
+"""How many readers are checked for all fixes of one attribute. After that, fixes are left to the author."""
+
+
+class _Verdict(Enum):
+    """What a fix does to one attribute."""
+
+    WORKS = "it adds no problem"
+    UNCHECKED = "the budget is spent"
+    UNCOVERS_FAULT = "another mistake shows, such as a typo in code that couldn't be checked before"
+    FAILS = "it leaves or adds a problem"
+
+
+class _Problem(NamedTuple):
+    """A violation, or a failure whether or not a rule reports it."""
+
+    key: Hashable
+    """Equal for the same kind of problem before and after a fix."""
+    context: Context
+    is_independent: bool = False
+    """Whether it's a mistake in its own right, which says nothing against the value that a fix gives it."""
+
+
+def valid_fixes(attribute: AttributeContext, violations: Sequence[Violation], rules: Sequence[Rule]) -> list[list[Fix]]:
+    """Returns the candidates that work for each violation of an attribute, with their final applicability."""
+    validator = _Validator(attribute, rules)
+    streams = [validator.fixes(violation) for violation in violations]
+    # Each message gets its advice before the menus spend the budget.
+    advice = [list(islice(stream, 1)) for stream in streams]
+    return [[*first, *islice(stream, MAX_FIXES - 1)] for first, stream in zip(advice, streams, strict=True)]
+
+
+class _Validator:
+    def __init__(self, attribute: AttributeContext, rules: Sequence[Rule]) -> None:
+        self._attribute = attribute
+        self._rules = [rule for rule in rules if rule.severity is not Severity.OFF]
+        self._budget = _BUDGET
+        self._known_problems: dict[tuple[AttributeContext, bool], list[_Problem]] = {}
+
+    def fixes(self, violation: Violation) -> Iterator[Fix]:
+        """Yields the candidates that work, each once, with their final applicability."""
+        subject = self._attribute.context_of(violation.context.node)
+        offered: list[Fix] = []
+        for candidate in filter(None, violation.fixes):
+            if isinstance(candidate, CauseFix):
+                fix = self._validate_parts(candidate)
+            else:
+                # Next to a safe fix, another is a different reading of the code, for values other than the defaults.
+                uses_defaults = not any(earlier.is_safe for earlier in offered)
+                fix = self._validate(candidate, subject, uses_defaults=uses_defaults)
+            if fix and all((fix.local, fix.edits) != (earlier.local, earlier.edits) for earlier in offered):
+                offered.append(fix)
+                yield fix
+
+    def _validate_parts(self, candidate: CauseFix) -> Fix | None:
+        """Returns one fix with the parts that work. A fix only edits one file: that of the first part."""
+        first, first_part = candidate.parts[0]
+        if first_part and _section_distance(self._attribute, first.placed) is None:
+            return self._validate_elsewhere(first, first_part)
+
+        parts = []
+        for context, part in candidate.parts:
+            distance = _section_distance(self._attribute, context.placed)
+            if part is None or distance is None:
+                continue
+            subject = AttributeContext(self._attribute.module, context.placed).context_of(context.node)
+            if fix := self._validate(part, subject, uses_defaults=True):
+                parts.append(fix.shifted(distance))
+        if not parts:
+            return None
+        whole = replace(parts[0], edits=compatible(parts))
+        if any(part.applicability is Applicability.MANUAL for part in parts):
+            return manual(whole)
+        return whole
+
+    def _validate_elsewhere(self, context: Context, candidate: Fix) -> Fix | None:
+        """Validates the fix of a local in another file."""
+        placed = context.placed
+        if placed not in attributes_in(placed.blocks[0]):
+            return None  # An override file has replaced it.
+        subject = AttributeContext(self._attribute.module, placed).context_of(context.node)
+        fix = self._validate(candidate, subject, uses_defaults=True)
+        return fix and replace(fix.shifted(-placed.start), local=owner_address(placed))
+
+    def _validate(self, fix: Fix, subject: Context, *, uses_defaults: bool) -> Fix | None:
+        """Returns a fix with its final applicability, None if it doesn't work."""
+        if fix.is_safe:
+            return fix
+        trial = try_fix(subject, fix)
+        if trial is None:
+            return None
+        verdicts = set()
+        for verdict in self._verdicts(trial, subject, uses_defaults=uses_defaults):
+            if verdict is _Verdict.FAILS:
+                return None
+            verdicts.add(verdict)
+        if fix.applicability is Applicability.UNSAFE and (verdicts != {_Verdict.WORKS} or may_do_harm(trial)):
+            return manual(fix)
+        return fix
+
+    def _verdicts(self, trial: Trial, subject: Context, *, uses_defaults: bool) -> Iterator[_Verdict]:
+        """Yields a verdict for the fixed attribute, then one for each attribute that it affects."""
+        fixed = trial.after.attribute
+        # Other mistakes in the replaced code may stay: `join(",", [x[*].id, var.site.nmae])`.
+        unrelated = [
+            problem
+            for problem in self._old_problems(subject.attribute, uses_defaults=uses_defaults)
+            if trial.before.contains(problem.context) and not problem.context.contains(subject.unwrapped)
+        ]
+        yield self._compare(fixed, trial.masked, trial.after, unrelated, uses_defaults=uses_defaults)
+
+        def passes_on(placed: PlacedAttribute) -> bool:
+            """A local that fails for a reason of its own stays unknown, so its readers see no change."""
+            return placed.blocks[0].type != "locals" or not AttributeContext(fixed.module, placed).root.value().error
+
+        for placed in affected_attributes(subject.attribute, passes_on):
+            if self._budget == 0:
+                yield _Verdict.UNCHECKED
+                return
+            self._budget -= 1
+            reader = AttributeContext(fixed.module, placed)
+            masked = AttributeContext(trial.masked.module, placed)
+            yield self._compare(reader, masked, trial.after, (), uses_defaults=uses_defaults)
+
+    def _compare(
+        self,
+        fixed: AttributeContext,
+        masked: AttributeContext,
+        replacement: Context,
+        allowed: Sequence[_Problem],
+        *,
+        uses_defaults: bool,
+    ) -> _Verdict:
+        """Judges the problems that an attribute has with a fix, but wouldn't have with a perfect one."""
+        in_call = _failures_in_call(fixed)
+        if in_call and in_call - _failures_in_call(masked):
+            return _Verdict.FAILS
+        problems = self._problems(fixed, uses_defaults=uses_defaults)
+        if not problems:
+            return _Verdict.WORKS
+        unavoidable = [*self._problems(masked, uses_defaults=uses_defaults), *allowed]
+        excess = Counter(problem.key for problem in problems) - Counter(problem.key for problem in unavoidable)
+        added = [problem for problem in problems if problem.key in excess]
+        if not added:
+            return _Verdict.WORKS
+        if all(problem.is_independent and problem.context.node is not replacement.node for problem in added):
+            return _Verdict.UNCOVERS_FAULT
+        return _Verdict.FAILS
+
+    def _old_problems(self, attribute: AttributeContext, *, uses_defaults: bool) -> list[_Problem]:
+        """Caches `_problems`. `functools.cache` would make a reference cycle, which keeps old modules in memory."""
+        key = attribute, uses_defaults
+        if key not in self._known_problems:
+            self._known_problems[key] = self._problems(attribute, uses_defaults=uses_defaults)
+        return self._known_problems[key]
+
+    def _problems(self, attribute: AttributeContext, *, uses_defaults: bool) -> list[_Problem]:
+        """Returns the mistakes and failures of an attribute, to compare a fix with an unknown value in its place."""
+        problems = []
+        for reported in recognized(attribute, self._rules):
+            if reported.is_mistake:
+                context = reported.violation.context.unwrapped
+                # In `for_each = toset(values(x)[*].port)`, numbers as keys are a second mistake.
+                is_about_keys = context.is_for_each and context.value().type.kind is Kind.SET
+                problems.append(_Problem(reported.rule.code, context, is_independent=is_about_keys))
+        problems += _failures(attribute, "any caller")
+        if uses_defaults:
+            problems += _failures(attribute.by_default, "defaults")
+        return problems
+
+
+def _failures(attribute: AttributeContext, variant: str) -> Iterator[_Problem]:
+    """Yields what would stop a plan, or probably would. `variant` keeps the failures of two inferences apart."""
+    if attribute.placed.attribute.name == "condition" and attribute.inference.value.data is False:
+        yield _Problem("false condition", attribute.root)
+    for step, context in attribute.nodes(IndexStep):
+        if _indexes_probable_set(step, context.parent):
+            yield _Problem("index of a set", context)
+        if _indexes_map_by_number(step, context.parent):
+            yield _Problem("position in a map", context)
+    for site in error_sites(attribute):
+        failure = site.failure
+        if failure.kind is FailureKind.UNLISTED or (failure.guard.is_caught and is_intended(site)):
+            continue
+        yield _Problem((variant, failure.kind, failure.summary), site.context, is_independent=site.is_typo)
+
+
+def _indexes_probable_set(step: IndexStep, traversal: Context) -> bool:
+    """Returns whether `ebs_block_device[0]` only passes because the provider's version may differ from the table's."""
+    node = traversal.node
+    assert isinstance(node, Traversal)
+    collection = prefix(node, node.steps.index(step))
+    value = traversal.value(collection)
+    if has_splat(collection):
+        value = value.each
+    return value.is_set_in_table
+
+
+def _indexes_map_by_number(step: IndexStep, traversal: Context) -> bool:
+    """Returns whether `local.ids[0]` only passes because the result of `{ for … }` may have the key "0"."""
+    node = traversal.node
+    assert isinstance(node, Traversal)
+    if traversal.value(step.key).type.kind is not Kind.NUMBER:
+        return False
+    value = traversal.value(prefix(node, node.steps.index(step)))
+    if not value.is_map or value.names:
+        return False  # If the keys are known, the evaluator decides.
+    return value.provenance is not None and isinstance(value.provenance.node, For)
+
+
+def _failures_in_call(argument: AttributeContext) -> Counter[str]:
+    """Returns the uncaught failures of the attributes that read an argument in the module that it's passed to."""
+    called = argument.by_default.called
+    if called is None or argument.by_default.reach is Tristate.NO:
+        return Counter()
+    failures: Counter[str] = Counter()
+    for _, _, reader in dependents(called, argument.child_variable):
+        failures.update(failure.summary for failure in called.inference(reader).failures if not failure.guard.is_caught)
+    return failures
+
+
+def _section_distance(attribute: AttributeContext, other: PlacedAttribute) -> int | None:
+    """Returns how far the section of another attribute is from an attribute's own, None if it's in another file."""
+    ours = attribute.placed.blocks[0]
+    theirs = other.blocks[0]
+    if other not in attributes_in(theirs):
+        return None  # An override file has replaced it.
+    if ours is theirs:
+        return 0  # This also holds in a test file, which isn't among the module's files.
+    for tree in attribute.module.files.values():
+        starts = {section.block: start for section, start in tree.start_of.items()}
+        if ours in starts and theirs in starts:
+            return starts[theirs] - starts[ours]
+    return None

@@ -1,0 +1,1 @@
+"""Rewrites of working code that keep its value."""

@@ -1,0 +1,229 @@
+"""Converts between splats and `for` expressions without changing the value of the code around them.
+
+A splat of a list or set is a list, but a `for` is always a tuple. Where that shows, the conversion writes
+`tolist([for …])` or `flatten(x[*].a)`, or is refused. A source of unknown type is assumed to be a collection, and
+the fix's remark says so.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from splat_ls.evaluate.evaluate import apply_steps
+from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.replace import replace_node
+from splat_ls.refactor.type_change import TypeChange, find_observer
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.splats import Splat, splats
+from splat_ls.splat.from_for import from_for, is_over_one_value
+from splat_ls.splat.loop_variables import Naming, splat_variables
+from splat_ls.splat.site import Role, SplatSite, splat_sites
+from splat_ls.splat.text import keeps_comments
+from splat_ls.splat.to_for import to_for
+from splat_ls.splat.to_full import to_full
+from splat_ls.splat.to_legacy import to_legacy
+from splat_ls.syntax.nodes import Call, For, IndexStep, Node, Traversal, Tuple, unwrap
+from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.scope import Scope
+from splat_ls.value.type import SCALARS, Kind
+from splat_ls.value.value import Nullness, Value
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """The reason why an expression isn't converted. If it's a mistake, `repair` writes what was probably meant."""
+
+    reason: str
+    repair: Fix | None = None
+    is_only_comment: bool = False
+    """Whether the conversion would be plain and exact without a comment in the way."""
+
+
+def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
+    """Converts the splats of a traversal to `for` expressions. Returns None for other nodes."""
+    found = splats(context)
+    if not found:
+        return None
+    loop = to_for(found[0].site.traversal, context.source_text, context.scope, naming=naming)
+    for splat in found:
+        if splat.role is Role.SINGLE:
+            continue
+        if splat.source_value.is_map:
+            return _refuse_map(splat, loop)
+        if _may_wrap_one_value(splat):
+            return Refusal(f"`{splat.source_text}` may not be a list, and only a splat makes it one")
+    if context.enclosing_try and _only_splat_fails(context, context.node):
+        return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
+
+    is_assumed = any(splat.role is Role.UNKNOWN and not splat.source_value.is_null for splat in found)
+    remark = "if it's a list" if is_assumed else ""
+    observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
+    if observer is None:
+        return rewrite(context, loop, remark=remark)
+    if same_type := _outer_for(found[0], naming):
+        return rewrite(context, same_type, remark=remark)
+    return _type_shows(observer)
+
+
+def convert_to_splat(context: Context) -> Fix | Refusal | None:
+    """Converts a `for` or a legacy splat to a full splat.
+
+    Returns None if the code doesn't have the form of one, and a refusal if it does, but the value could change.
+    """
+    node = context.node
+    if isinstance(node, For):
+        return _loop_to_splat(context, node)
+    if isinstance(node, Traversal) and any(splat.site.is_legacy for splat in splats(context)):
+        # In `try`, `x.*.a[0]` falls back if any element lacks `a`, so it isn't `x[0].a`.
+        converted = to_full(node, context.source_text, context.scope, in_try=context.enclosing_try is not None)
+        if converted.text:
+            return rewrite(context, converted.text)
+    return None
+
+
+def convert_to_legacy(context: Context) -> Fix | Refusal | None:
+    """Converts a full splat to a legacy splat. Returns None if none does the same."""
+    if not isinstance(context.node, Traversal):
+        return None
+    new = to_legacy(context.node, context.source_text)
+    return rewrite(context, new) if new else None
+
+
+def rewrite(context: Context, new: str, remark: str = "") -> Fix | Refusal:
+    """Replaces a node by an expression with the same value."""
+    if not keeps_comments(context.text, new):
+        return Refusal("A comment would be lost", is_only_comment=not remark)
+    return replace_node(context, new, remark=remark) or Refusal("The result wouldn't parse")
+
+
+def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
+    """Converts `[for o in x : o.a]` to `x[*].a`, unless the code around it could tell them apart."""
+    new = from_for(loop, context.source_text, context.scope)
+    if new is None:
+        return None
+    if is_over_one_value(loop, context.scope):
+        # The loop fails, so the splat is a repair. In `try`, that would change the result.
+        repair = None if context.enclosing_try else replace_node(context, new)
+        return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
+    sources = list(_loop_sources(context))
+    if any(_try_tells_apart(context, source) for source in sources):
+        return Refusal("The source may not be a list, and only a splat makes it one")
+    splat = parse_expression(f"({new})")  # The parentheses allow line breaks.
+    if splat and _only_splat_fails(context, unwrap(splat)):
+        return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
+
+    # A splat of a tuple is a tuple, and so is `values(object)[*]`.
+    changed_levels = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
+    if observer := _observer(context, changed_levels):
+        if context.value().each.type.kind in SCALARS:
+            return rewrite(context, f"flatten({new})", remark="stays a tuple")  # `[for o in x : o.name] == []`
+        return _type_shows(observer)
+    if all(source.is_collection for source in sources):
+        return rewrite(context, new)
+    return rewrite(context, new, remark="if it's a map" if new.startswith("values(") else "if it's a list")
+
+
+def _refuse_map(splat: Splat, loop: str) -> Refusal:
+    reason = f"`{splat.source_text}` is a map: a `for` visits its elements, but a splat doesn't"
+    if not splat.site.each_steps or splat.context.enclosing_try:
+        return Refusal(reason)  # `map[*]` and `try(map[*].a, [])` work, so there's nothing to repair.
+    return Refusal(reason, repair=replace_node(splat.context, loop))
+
+
+def _may_wrap_one_value(splat: Splat) -> bool:
+    """Returns whether a splat may be there to turn one value, or null, into a list."""
+    source = splat.source_value
+    if source.is_null:
+        return False  # `null[*]` becomes `[]`.
+    if splat.role is Role.UNKNOWN and not splat.site.each_steps:
+        return True  # `var.untyped[*]` has no other purpose.
+    match unwrap(splat.site.source):
+        case Call(name="one"):
+            return True  # `one(x)[*]` allows for the null of an empty `x`.
+    return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
+
+
+def _outer_for(splat: Splat, naming: Naming) -> str | None:
+    """Writes only the first splat of a traversal as a `for`, in a form whose type no code can tell from the splat's."""
+    context = splat.context
+    source = splat.source_value
+    name = splat_variables(splat.site.traversal, context.scope.bound, naming)[0]
+    body = name + splat.each_code
+    rest = splat.steps_code(splat.site.each_end)
+    if splat.role is Role.SINGLE:
+        return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
+
+    loop = f"[for {name} in {splat.source_code} : {body}]"
+    if _stays_tuple(splat):
+        return loop + rest
+    if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):
+        return loop + rest  # `x.*.a[0]` takes one element, so the type of the list doesn't show.
+    if source.type.kind not in (Kind.LIST, Kind.SET):
+        return None
+    if context.placed.blocks[0].type == "run":
+        return None  # `tofu test` doesn't convert variables in assertions, so a declared list may be a tuple there.
+    if not source.length and find_observer(context, TypeChange(only_if_empty=True)):
+        return None  # `x[*].name == var.names` holds if both are empty, but `tolist([])` has no element type.
+    return f"tolist({loop}){rest}"
+
+
+def _stays_tuple(splat: Splat) -> bool:
+    """Returns whether both a splat and its `for` are tuples. The conditional that tests for null returns a list."""
+    return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
+
+
+def _observer(context: Context, changed_levels: Sequence[bool]) -> str | None:
+    """Returns an operation that notices if nested lists change their type. The levels start with the outermost."""
+    depths = [depth for depth, is_changed in enumerate(changed_levels) if is_changed]
+    if not depths:
+        return None
+    return find_observer(context, TypeChange(depth=max(depths)))
+
+
+def _type_shows(observer: str) -> Refusal:
+    return Refusal(f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}")
+
+
+def _loop_sources(context: Context) -> Iterator[Value]:
+    """Yields the source of a `for`, then those of the loops that are its whole body."""
+    while isinstance(loop := context.node, For):
+        yield context.value(loop.source)
+        context = context.inside(unwrap(loop.body))
+
+
+def _may_be_untyped_null(source: Value) -> bool:
+    return source.type.untyped and source.null is not Nullness.NEVER
+
+
+def _try_tells_apart(context: Context, source: Value) -> bool:
+    """Returns whether the source may be a null, which makes a splat empty but makes `try` skip a `for`."""
+    match context.enclosing_try:
+        case None:
+            return False
+        case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
+            return False  # `try(x[*].a, [])` is empty either way.
+    return not source.is_collection or _may_be_untyped_null(source)
+
+
+def _only_splat_fails(context: Context, splat: Node) -> bool:
+    """Returns whether a splat may fail where its `for` works. The node of `context` is one of the two."""
+    if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
+        return True
+    return bool(context.value(splat).error) and not context.value().error
+
+
+def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:
+    """Returns whether an inner splat may give results of different types, which the outer one can't put in a list."""
+    if site.outer is None or site.outer.source_value(scope).type.kind is Kind.TUPLE:
+        return False
+    source = site.source_value(scope)
+    if source.is_single or source.is_map:
+        return True  # In `hosts[*].disk[*].size`, a null `disk` gives a shorter tuple.
+    for position, step in enumerate(site.each_steps):
+        if not isinstance(step, IndexStep):
+            continue
+        indexed = apply_steps(source.each, site.each_steps[:position], scope)
+        if indexed.type.kind not in (Kind.LIST, Kind.MAP):
+            return True  # In OpenTofu, `hosts[*].nics[*]["ip"]` has another type for an empty `nics`.
+    return False
