@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from splat_ls.cli.links import Links
+from splat_ls.cli.linked_findings import Links
 from splat_ls.cli.linter import CheckedFile, Linter, catching_crashes
 from splat_ls.cli.parallel import with_progress
 from splat_ls.cli.problem import Problems

@@ -11,12 +11,12 @@ from enum import Enum
 from itertools import chain, islice
 from typing import Final
 
-from splat_ls.diagnose.brackets import list_items, nests_by_mistake
-from splat_ls.diagnose.defaults import default_errors
+from splat_ls.diagnose.default_errors import default_errors
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite, error_sites
 from splat_ls.diagnose.key_problems import key_problem
 from splat_ls.diagnose.map_splats import MapUse, map_use
 from splat_ls.diagnose.messages import as_code
+from splat_ls.diagnose.nesting import list_items, nests_by_mistake
 from splat_ls.diagnose.type_errors import is_repaired_by, type_errors, would_parse_strings
 from splat_ls.intent.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.intent.switches import has_at_most_one
@@ -29,8 +29,8 @@ from splat_ls.semantic.readers import affected_attributes, direct_uses, variable
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import plain_splat, splats
 from splat_ls.splat.from_for import COUNTERS
+from splat_ls.splat.render import tokens_with_trivia
 from splat_ls.splat.site import Role
-from splat_ls.splat.text import tokens_with_trivia
 from splat_ls.syntax.nodes import (
     Binary,
     Call,

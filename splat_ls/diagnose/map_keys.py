@@ -10,7 +10,7 @@ from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.typos import attribute_names
 from splat_ls.semantic.references import prefix
-from splat_ls.splat.text import equivalent_steps
+from splat_ls.splat.render import equivalent_steps
 from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, has_splat
 
 

@@ -11,8 +11,8 @@ from splat_ls.diagnose.map_keys import skipped_key
 from splat_ls.functions.signatures import signature
 from splat_ls.intent.single_objects import is_assigned_block
 from splat_ls.semantic.context import Context
+from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role
-from splat_ls.splat.text import equivalent_steps, one_line
 from splat_ls.syntax.nodes import (
     Binary,
     Call,

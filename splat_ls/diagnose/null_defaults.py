@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from splat_ls.diagnose.defaults import default_errors
+from splat_ls.diagnose.default_errors import default_errors
 from splat_ls.diagnose.error_site import ErrorSite, failures_at
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import Final, TypeAlias
 
-from splat_ls.splat.text import tokens_with_trivia
+from splat_ls.splat.render import tokens_with_trivia
 from splat_ls.syntax.lexer import Token
 from splat_ls.text.span import Span, TextEdit, apply_edits, difference
 

@@ -16,8 +16,8 @@ from splat_ls.intent.switches import has_at_most_one
 from splat_ls.intent.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.semantic.references import definition, number_of, prefix
+from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import Role
-from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.identifiers import is_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For
 from splat_ls.value.type import Kind

@@ -15,7 +15,7 @@ from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers_i
 from splat_ls.semantic.references import exact_address
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.from_for import steps_from
-from splat_ls.splat.text import before_splat, one_line
+from splat_ls.splat.render import before_splat, one_line
 from splat_ls.syntax.nodes import (
     Call,
     Conditional,

@@ -18,8 +18,8 @@ from splat_ls.semantic.context import Context
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
+from splat_ls.splat.render import keeps_comments
 from splat_ls.splat.site import Role, SplatSite, splat_sites
-from splat_ls.splat.text import keeps_comments
 from splat_ls.splat.to_for import to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy

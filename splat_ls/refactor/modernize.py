@@ -7,8 +7,8 @@ from splat_ls.intent.switches import is_switch
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.semantic.splats import Splat, splats
+from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import never_fails
-from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Binary,

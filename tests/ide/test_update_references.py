@@ -249,7 +249,7 @@ class Crashing(Rule):
 
 
 def test_a_reader_that_can_not_be_checked_is_left_to_the_author(monkeypatch):
-    monkeypatch.setattr("splat_ls.ide.references.RULES", (*RULES, Crashing()))
+    monkeypatch.setattr("splat_ls.ide.update_references.RULES", (*RULES, Crashing()))
     title, _ = update(files_with(KEYED, '[X[*].input, "crash"]'))
     assert title == "Update 2 of 3 references to `terraform_data.x`"
 

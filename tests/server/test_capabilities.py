@@ -28,7 +28,7 @@ def test_code_actions(tmp_path, support, preferred):
 @pytest.mark.parametrize("is_supported", [True, False])
 def test_disabled_actions(tmp_path, monkeypatch, is_supported):
     monkeypatch.setattr(
-        "splat_ls.server.code_actions.actions", lambda *_, **__: [Action("Convert", REWRITE, {}, disabled="No")]
+        "splat_ls.server.action_requests.actions", lambda *_, **__: [Action("Convert", REWRITE, {}, disabled="No")]
     )
     editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "disabledSupport": is_supported}})
     expected = [{"title": "Convert", "kind": REWRITE, "disabled": {"reason": "No"}}] if is_supported else []

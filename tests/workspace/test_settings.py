@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from splat_ls.lint.settings import Settings, Severity
-from splat_ls.workspace.settings import read_settings, read_settings_file
+from splat_ls.workspace.read_settings import read_settings, read_settings_file
 
 CODES = ("legacy-splat", "map-splat")
 

@@ -6,7 +6,7 @@ from typing import Final
 
 from splat_ls.ide.explain.explanation import Explanation
 from splat_ls.ide.explain.shape import Shape
-from splat_ls.splat.text import one_line
+from splat_ls.splat.render import one_line
 from splat_ls.text.markup import code_block, code_span, visible
 from splat_ls.value.outline import Group, Outline, lay_out
 

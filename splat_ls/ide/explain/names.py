@@ -11,8 +11,8 @@ from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, local_value
+from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import step_name
-from splat_ls.splat.text import equivalent_steps
 from splat_ls.syntax.nodes import Call, For, Node, TemplateFor, Traversal, has_splat
 from splat_ls.value.type import Kind
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.diagnose.defaults import missing_instance
+from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import error_sites, failures_at
 from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position

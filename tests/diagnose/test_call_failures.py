@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.lint.calls import mismatch_in_call
+from splat_ls.lint.call_violations import mismatch_in_call
 from splat_ls.semantic.context import AttributeContext
 from tests.module.support import module_of
 from tests.rules.support import findings_of

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.splat.text import one_line
+from splat_ls.splat.render import one_line
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
 
-from splat_ls.diagnose.defaults import missing_instance
+from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.messages import describe
 from splat_ls.module.declaration import Repetition, owner_address

@@ -26,7 +26,7 @@ from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import exact_address, leading_address
-from splat_ls.splat.text import one_line
+from splat_ls.splat.render import one_line
 from splat_ls.syntax.nodes import Traversal, Variable
 from splat_ls.text.markup import visible
 from splat_ls.value.outline import Outline, lay_out

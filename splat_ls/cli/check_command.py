@@ -12,10 +12,10 @@ from splat_ls.cli.baseline import new_reports, write_baseline
 from splat_ls.cli.callers import assign_var_files, files_of_callers
 from splat_ls.cli.formats.github import github
 from splat_ls.cli.formats.gitlab import gitlab
+from splat_ls.cli.formats.plain import concise, counted, full, statistics, summary
 from splat_ls.cli.formats.ruff_json import json_statistics, ruff_json
 from splat_ls.cli.formats.sarif import sarif
-from splat_ls.cli.formats.text import concise, counted, full, statistics, summary
-from splat_ls.cli.links import Links
+from splat_ls.cli.linked_findings import Links
 from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files

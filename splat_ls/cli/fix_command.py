@@ -12,7 +12,7 @@ import click
 from splat_ls.cli.atomic import write_text
 from splat_ls.cli.callers import assign_var_files
 from splat_ls.cli.fixer import Change, Fixer
-from splat_ls.cli.formats.text import concise, counted, subject
+from splat_ls.cli.formats.plain import concise, counted, subject
 from splat_ls.cli.interrupts import Interrupted
 from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from splat_ls.fixes.fix import Applicability, Fix, compatible
-from splat_ls.fixes.key_order import ordered_loop
+from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.lint.checker import Unchecked, check_guarded, check_once, in_file, unsuppressed

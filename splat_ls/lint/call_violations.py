@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.diagnose.calls import CallProblem, Risk, argument_problem
+from splat_ls.diagnose.call_failures import CallProblem, Risk, argument_problem
 from splat_ls.diagnose.causes import derives_from_mistake
 from splat_ls.diagnose.messages import as_clause, as_code
 from splat_ls.lint.rule import Violation
