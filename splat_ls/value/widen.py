@@ -22,7 +22,7 @@ def widened(value: Value, peers: Value, *, may_coerce: bool = False) -> Value:
     """
     if not value.type.kinds or _has_type_of(value, peers):
         return value
-    if value.data is None:
+    if value.is_null:
         return replace(value, type=UNKNOWN_TYPE)
     if value.is_primitive:
         return _primitive(value, peers, may_coerce=may_coerce)
