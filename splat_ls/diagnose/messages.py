@@ -274,5 +274,14 @@ def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bo
 
 
 def _plural(phrase: str) -> str:
-    _article, noun, *rest = phrase.split()
-    return " ".join([f"{noun}s", *rest])
+    """Turns `a bool, list or map of strings` into `bools, lists or maps of strings`."""
+    _article, *words = phrase.split()
+    noun_count = words.index("or") + 2 if words[0].endswith(",") or words[1:2] == ["or"] else 1
+    nouns = [_plural_noun(word) for word in words[:noun_count]]
+    return " ".join([*nouns, *words[noun_count:]])
+
+
+def _plural_noun(word: str) -> str:
+    if word == "or":
+        return word
+    return word.replace(",", "s,") if word.endswith(",") else f"{word}s"

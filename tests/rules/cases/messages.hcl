@@ -250,3 +250,8 @@ locals { a = [for host in var.hosts : lookup(host, "size")] }
 ### The difference is too deep to name
 locals { a = lookup(tomap({ a = { x = 1 } }), "b", { y = [] }) }
 #>                                                 ^^^^^^^^^^ error type-mismatch: The default of `lookup` must be an object of another type
+
+### Each of several possible types is in the plural
+variable "rows" { type = list(object({ on = bool, size = number, name = string })) }
+resource "aws_security_group" "this" { ingress = [for row in var.rows : try(row.on, row.size, row.name)] }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `ingress` takes a set of objects, not a list of bools, numbers or strings
