@@ -9,7 +9,7 @@ from typing import Final
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.references import canonical, definition, whole_block
+from splat_ls.semantic.references import canonical, definition, exact_address, whole_block
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
@@ -24,6 +24,7 @@ from splat_ls.syntax.nodes import (
     Tuple,
     Unary,
     Variable,
+    unwrap,
 )
 
 _MAX_STEPS: Final = 10
@@ -78,11 +79,13 @@ def _is_flag(variable: Declaration) -> bool:
 
 
 def _allows_0_1(variable: Declaration) -> bool:
-    """Returns whether a validation says `contains([0, 1], …)`."""
+    """Returns whether a validation says `contains([0, 1], var.n)`, unlike `contains([0], var.n % 2)`."""
     for validation in variable.block.blocks:
         match validation.expression("condition"):
-            case Call(name="contains", arguments=(Tuple(items=items), _)):
-                return all(isinstance(item, Number) and item.text in ("0", "1") for item in items)
+            case Call(name="contains", arguments=(Tuple(items=items), tested)):
+                has_only_0_1 = all(isinstance(item, Number) and item.text in ("0", "1") for item in items)
+                if has_only_0_1 and exact_address(unwrap(tested)) == variable.address:
+                    return True
     return False
 
 
