@@ -18,6 +18,7 @@ from splat_ls.diagnose.map_splats import MapUse, map_use
 from splat_ls.diagnose.messages import as_code
 from splat_ls.diagnose.nesting import list_items, nests_by_mistake
 from splat_ls.diagnose.type_errors import is_repaired_by, type_errors, would_parse_strings
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
 from splat_ls.intent.switches import has_at_most_one
 from splat_ls.module.file_names import local_path
@@ -25,6 +26,7 @@ from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, upstream
+from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import affected_attributes, direct_uses, variable_uses
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import plain_splat, splats
@@ -38,18 +40,16 @@ from splat_ls.syntax.nodes import (
     For,
     IndexStep,
     Number,
-    Object,
     TemplateFor,
     Traversal,
     Tuple,
     mentions,
 )
+from splat_ls.text.plurals import is_plural
 from splat_ls.text.span import Span, TextEdit, apply_edits
 
 ANY_VALUE: Final = "(_)"
 """Code for a value of which nothing is known, so no use of it fails."""
-
-_COMBINING: Final = frozenset({"coalesce", "coalescelist", "concat", "setunion"})
 
 
 class CauseKind(Enum):
@@ -206,15 +206,15 @@ def _one_object(context: Context) -> Cause | None:
         return None
     context = context.unwrapped
     text_of = context.placed.text_of
-    match context.node:
-        case Conditional(condition=condition, yes=source, no=Object(items=())):
-            repair = f"{text_of(condition)} ? [{text_of(source)}] : []"
-        case Conditional(condition=condition, yes=Object(items=()), no=source):
-            repair = f"{text_of(condition)} ? [] : [{text_of(source)}]"
-        case Traversal() as source:
-            repair = f"{context.text}[*]"
-        case _:
-            return None
+    source = context.node
+    if optional := optional_collection(context.module, context.node):
+        source = optional.collection
+        results = f"[{text_of(source)}] : []" if optional.truth else f"[] : [{text_of(source)}]"
+        repair = f"{text_of(optional.condition)} ? {results}"
+    elif isinstance(source, Traversal):
+        repair = f"{context.text}[*]"
+    else:
+        return None
     if not is_one_object(context.value(source)):
         return None
     message = f"{as_code(text_of(source))} is one object, so `for_each` iterates over its attributes"
@@ -235,13 +235,15 @@ def _placeholder(context: Context) -> Cause | None:
 def _not_expanded(context: Context) -> Cause | None:
     """Suspects `coalesce(ids)`, `concat(lists)` and `concat([], lists)`, which just return their last argument."""
     call = context.node
-    if not isinstance(call, Call) or call.name not in _COMBINING or call.expand or not call.arguments:
+    if not isinstance(call, Call) or call.expand or not call.arguments:
+        return None
+    if call.name == "try" or not has_trait(call.name, Trait.COMBINES, Trait.PICKS_ARGUMENT):
         return None
     *others, last = map(context.value, call.arguments)
     if any(other.length != 0 for other in others):
         return None
     lists = last if call.name == "coalesce" else last.each
-    if not lists.is_sequence:
+    if not last.is_sequence or not lists.is_sequence or context.value().error:
         return None
     return Cause(CauseKind.NOT_EXPANDED, context, with_expansion(call, context.source_text))
 
@@ -262,7 +264,7 @@ def _optional_instance(context: Context) -> Cause | None:
     splat = plain_splat(context)
     if whole.consumer or splat is None or splat.role is not Role.LIST or not has_at_most_one(splat):
         return None
-    if context.placed.attribute.name.endswith("s"):
+    if is_plural(context.placed.attribute.name):
         return None  # `ids` is meant to be a list, so it's the reader that's wrong.
     return Cause(CauseKind.OPTIONAL_INSTANCE, context, f"one({context.text})")
 

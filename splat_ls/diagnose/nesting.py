@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.type_errors import is_repaired_by, type_errors
-from splat_ls.functions.signatures import signature
+from splat_ls.functions.signatures import Trait, has_trait, signature
 from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import direct_uses
@@ -17,8 +16,6 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, Node, Template, Traversal, Tuple, is_scalar
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.type import SCALARS, SEQUENCES, UNKNOWN_TYPE
-
-_TAKES_LISTS_OF_LISTS: Final = frozenset({"convert", "element", "flatten", "setproduct", "zipmap"})
 
 
 def nests_by_mistake(context: Context) -> bool:
@@ -89,11 +86,9 @@ def _takes_lists(use: Context) -> bool:
     if isinstance(node, Traversal) and not exact_address(node):
         return True  # `local.nested[0]`
     match use.consumer:
-        case Call(name="try"):
-            return False  # `try([x[*].id], [])` only passes the value on.
         case Call(name=name, expand=expand):
             is_unknown_function = signature(name) is None
-            return name in _TAKES_LISTS_OF_LISTS or expand or is_unknown_function
+            return has_trait(name, Trait.TAKES_NESTED_LISTS) or expand or is_unknown_function
         case Traversal():
             return True  # `[x[*].id][0]`
         case None if use.placed.attribute.name in ("for_each", "triggers_replace"):

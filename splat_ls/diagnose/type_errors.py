@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import is_other_short_word
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext, Context
@@ -122,7 +123,7 @@ def _is_assertion(site: ErrorSite) -> bool:
 def _is_type_test(site: ErrorSite) -> bool:
     """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`."""
     match site.failure.node:
-        case Call(name="tobool" | "tolist" | "tomap" | "tonumber" | "toset" | "tostring"):
+        case Call(name=name) if has_trait(name, Trait.CONVERTS):
             return site.failure.guard.is_caught and not site.provenance
         case Call() as call if (test := site.context.enclosing_try) and test.name == "can":
             return test.arguments[0] is call and not site.provenance  # `can(keys(var.zones))`

@@ -10,6 +10,7 @@ from typing import Final
 from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.lint.checker import Unchecked, check_guarded, check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
@@ -136,7 +137,7 @@ def _is_passed_on_as_list(context: Context, block: Declaration) -> bool:
                 return True
             case For(key_name=str(key)) | TemplateFor(key_name=str(key)) if _expects_positions(use.parent, key, block):
                 return True
-            case Call(name="chunklist" | "element" | "slice"):
+            case Call(name=name) if has_trait(name, Trait.USES_POSITIONS):
                 return True
             case Traversal(steps=(first, *_)) if number_of(first) is not None:
                 return True  # `flatten([x])[0]`

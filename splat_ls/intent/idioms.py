@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Final
-
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.splats import Splat
 from splat_ls.syntax.nodes import Call, literal_text
-
-_LIST_FUNCTIONS: Final = frozenset(
-    {"coalescelist", "compact", "concat", "flatten", "length", "one", "tolist", "toset", "try"}
-)
 
 
 def is_idiom(splat: Splat) -> bool:
@@ -18,7 +13,7 @@ def is_idiom(splat: Splat) -> bool:
     if splat.site.rest:
         return False  # `length(x.*[0])` gets no list.
     context = splat.context
-    if context.consuming_function in _LIST_FUNCTIONS:
+    if has_trait(context.consuming_function, Trait.TAKES_OPTIONAL):
         return True
     if splat.site.each_steps:
         return False  # Only a bare `x[*]` is the idiom in a loop, not `x[*].id`.

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.switches import is_0_or_1, is_on
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import Iteration, argument_context, iterations, through_locals
+from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, prefix, whole_block
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.site import splat_sites, step_name
@@ -21,20 +23,17 @@ from splat_ls.syntax.nodes import (
     Expression,
     For,
     IndexStep,
-    Object,
     Traversal,
-    Tuple,
     Variable,
     has_splat,
     unwrap,
     walk,
 )
+from splat_ls.text.plurals import is_plural
 from splat_ls.value.equality import quoted
 
 _MAX_STEPS: Final = 10
 """How many blocks and local values in a row are followed."""
-
-_KEEP_KEYS: Final = frozenset({"keys", "toset", "tomap"})
 
 
 def own_keys(context: Context, collection: Expression) -> Iterator[str]:
@@ -160,8 +159,8 @@ def is_nested_block(context: Context, collection: Expression) -> bool:
     if not isinstance(collection, Traversal):
         return False
     name = step_name(collection.steps[-1]) or ""
-    if name.endswith("s") and not name.endswith(("ss", "us", "details", "options", "settings")):
-        return False  # There are many `routes`, but `status` and `metadata_options` occur once.
+    if is_plural(name) and not name.endswith(("details", "options", "settings")):
+        return False  # There are many `routes`, but `metadata_options` occurs once.
     owner = context.value(prefix(collection, len(collection.steps) - 1))
     if has_splat(collection):
         return owner.each.has_schema  # `x[*].root_block_device`
@@ -213,12 +212,12 @@ def _key_sources(module: Module, node: Expression | None, *, allows_filters: boo
         node = definition(module, node)
         yield canonical(module, node)
         match node:
-            case Call(name=name, arguments=(inner,)) if name in _KEEP_KEYS:
+            case Call(name=name, arguments=(inner,)) if has_trait(name, Trait.KEEPS_KEYS):
                 node = inner
             case For(key=Variable(name=name)) if name == node.key_name and (allows_filters or not node.condition):
                 node = node.source  # `{ for key, site in var.sites : key => site.name }`
-            case Conditional(no=Object(items=()) | Tuple(items=())) if allows_filters:
-                node = node.yes  # `var.on ? var.sites : {}`
+            case Conditional() if allows_filters and (optional := optional_collection(module, node)):
+                node = optional.collection  # `var.on ? var.sites : {}`
             case _ if (block := module.declaration(exact_address(node))) and "for_each" in block.arguments:
                 node = block.expression("for_each")  # `for_each = aws_vpc.site`
             case _:

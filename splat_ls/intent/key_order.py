@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Final
 
 from splat_ls.functions.sequences import ARRAYS
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import argument_context, through_locals
+from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers_in_child
 from splat_ls.semantic.references import exact_address
 from splat_ls.semantic.splats import splats
@@ -18,7 +19,6 @@ from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.render import before_splat, one_line
 from splat_ls.syntax.nodes import (
     Call,
-    Conditional,
     For,
     FullSplatStep,
     IndexStep,
@@ -32,9 +32,6 @@ from splat_ls.syntax.nodes import (
     unwrap,
 )
 from splat_ls.value.type import Kind
-
-_UNORDERED: Final = frozenset({"alltrue", "anytrue", "contains", "length", "max", "min", "one", "sort", "sum", "toset"})
-_BY_POSITION: Final = frozenset({"chunklist", "coalesce", "element", "index", "matchkeys", "slice"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,12 +81,11 @@ def key_list(module: Module, block: Declaration) -> KeyList | None:
     if context is None:
         return None
     switch = None
-    if isinstance(context.node, Conditional) and context.value(context.node.no).length == 0:
-        switch = context.one_line_of(context.node.condition)
-        context = through_locals(context.inside(context.node.yes))
-    elif isinstance(context.node, Conditional) and context.value(context.node.yes).length == 0:
-        switch = f"!({context.one_line_of(context.node.condition)})"
-        context = through_locals(context.inside(context.node.no))
+    if optional := optional_collection(module, context.node):
+        switch = context.one_line_of(optional.condition)
+        if not optional.truth:
+            switch = f"!({switch})"
+        context = through_locals(context.inside(optional.collection))
 
     match context.node:
         case Call(name="toset", arguments=(source,)):
@@ -130,7 +126,7 @@ def is_used_by_position(context: Context) -> bool:
 def shows_order(context: Context) -> bool:
     """Returns whether the order of a list can affect any result, if only that of an output."""
     for use in final_uses(context):
-        if use.consuming_function in _UNORDERED:
+        if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue  # `length(ids)`
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             continue  # `vpc_security_group_ids = ids`
@@ -147,14 +143,12 @@ def _keeps_order(use: Context) -> bool:
             return True  # `[for id in ids : upper(id)]`
         case Traversal(steps=(FullSplatStep(), *_)):
             return True  # `values(x)[*].id`
-        case Call(name="join" | "split"):
-            return True  # Terraform 0.11 passed lists as strings.
-        case Call(name="formatlist"):
-            return not _is_paired(use)
+        case Call(name=name) if has_trait(name, Trait.PAIRS) and _is_paired(use):
+            return False  # `formatlist("%s in %s", ids, var.zones)`
+        case Call(name=name) if has_trait(name, Trait.KEEPS_ORDER):
+            return True  # `join(",", ids)`: Terraform 0.11 passed lists as strings.
         case Call(expand=True):
             return use.parent.value().is_sequence  # `concat(lists...)`, but not `coalesce(ids...)`
-        case Call(name="lookup" | "setproduct"):
-            return True
     return is_kept_by_consumer(use)
 
 
@@ -174,12 +168,12 @@ def _takes_position(use: Context, start: Context) -> bool:
     if loop := use.consuming_loop:
         return loop.key_name is not None  # `{ for i, id in ids : var.zones[i] => id }`
     match use.consumer:
-        case Call(name="zipmap" | "formatlist"):
+        case Call(name=name) if has_trait(name, Trait.PAIRS):
             return _is_paired(use)
         case Call(name="format", expand=True):
             return True  # `format("%s to %s", ids...)`
         case Call(name=name):
-            return name in _BY_POSITION
+            return has_trait(name, Trait.USES_POSITIONS)
         case None:
             return any(_is_indexed(reader) or is_used_by_position(reader) for reader in readers_in_child(use.attribute))
     return isinstance(use.consumer, Traversal)
@@ -195,5 +189,5 @@ def _is_sorted_by_key(context: Context) -> bool:
     """Returns whether a list has the order of `values`, as the `keys(x)` of `zipmap(keys(x), …)` does."""
     match through_locals(context).node:
         case Call(name=name) | Traversal(source=Call(name=name)):
-            return name in ("keys", "sort", "values")
+            return has_trait(name, Trait.SORTS)
     return False

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from typing import Final
-
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.module.declaration import Declaration, Repetition, called_name
 from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.syntax.nodes import For, Object, Traversal
 from splat_ls.value.type import SCALARS, SEQUENCES, Kind
 from splat_ls.value.value import Value
-
-_LIST_FUNCTIONS: Final = frozenset(
-    {"coalescelist", "concat", "element", "flatten", "length", "one", "slice", "tolist", "toset"}
-)
 
 
 def is_one_object(value: Value) -> bool:
@@ -48,8 +44,11 @@ def enabled_block_as_list(context: Context) -> Declaration | None:
 
 
 def _is_used_as_list(context: Context) -> bool:
-    if context.consuming_function in _LIST_FUNCTIONS:
-        return True
+    function = context.consuming_function
+    if has_trait(function, Trait.TAKES_OPTIONAL):
+        return function != "try"  # That also takes one object or null.
+    if has_trait(function, Trait.USES_POSITIONS) and (parameter := parameter_for(context)):
+        return bool(parameter.type.kinds & SEQUENCES)  # `element(x, 0)`, but not `index(all, x)`
     return context.is_for_each or context.consuming_loop is not None
 
 

@@ -18,6 +18,7 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import has_splat
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
+_ONCE_MISMATCHED: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
 
 
 def former_codes(code: str, violation: Violation) -> Iterator[str]:
@@ -37,6 +38,8 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
             yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
         case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
             yield "map-splat"  # `merge(module.site.*...)`
+        case Context() if code == "missing-splat" and context.consuming_function in _ONCE_MISMATCHED:
+            yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
 
 
 def overlapping_codes(violation: Violation) -> Iterator[str]:

@@ -10,7 +10,7 @@ from splat_ls.module.file_names import is_linted
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_name, repeating_blocks
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.references import exact_address, local_of
+from splat_ls.semantic.references import defining_local, local_of
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, children
 
@@ -67,11 +67,10 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Con
 def through_locals(context: Context) -> Context:
     """Returns the expression that `local.x` stands for, like `definition`, but in its context."""
     context = context.unwrapped
-    seen = set()
-    while (address := exact_address(context.node)) and address not in seen:
-        seen.add(address)
-        context = local_value(context) or context
-    return context
+    local = defining_local(context.module, context.node)
+    if local is None:
+        return context
+    return argument_context(context.module, local, "value") or context
 
 
 def upstream(context: Context) -> Iterator[Context]:

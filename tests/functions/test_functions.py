@@ -23,8 +23,8 @@ lol = tolist([tolist(["a", "b"]), tolist(["c"])])
 mo = tomap({ k = { id = "i" } })
 s = "x"
 """)
-WITHOUT_SIGNATURE = {"can", "list", "map", "try", "type"}
-"""`try` and `can` don't take values. The others don't exist any more, or only in the console."""
+WITHOUT_SIGNATURE = {"can", "list", "map", "type"}
+"""`can` doesn't take a value. The others don't exist any more, or only in the console."""
 
 KIND_UNKNOWN = {"ephemeralasnull", "list", "map", "merge", "regex", "templatefile", "type", "yamldecode"}
 

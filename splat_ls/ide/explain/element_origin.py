@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.wording import each_element_of, elements, quoted_code, value_noun
 from splat_ls.semantic.context import Context
-from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, Variable, unwrap
+from splat_ls.semantic.optional_collections import is_empty_collection, optional_collection
+from splat_ls.syntax.nodes import Call, Conditional, For, Object, Tuple, Variable
 
 
 def element_origin(collection: Context) -> str | None:
@@ -24,11 +26,8 @@ def element_origin(collection: Context) -> str | None:
 
 def nonempty_branch(context: Context) -> Context:
     """Returns the `x` of `on ? x : []` or `off ? {} : x`, and any other node as it is."""
-    match context.node:
-        case Conditional(yes=yes, no=no) if _is_empty_literal(no):
-            return context.inside(yes).unwrapped
-        case Conditional(yes=yes, no=no) if _is_empty_literal(yes):
-            return context.inside(no).unwrapped
+    if optional := optional_collection(context.module, context.node):
+        return context.inside(optional.collection).unwrapped
     return context
 
 
@@ -39,7 +38,7 @@ def only_element(collection: Context) -> Context | None:
             return collection.inside(element).unwrapped
         case Object(items=(item,)):
             return collection.inside(item.value).unwrapped
-        case Call(name="toset", arguments=(list_,), expand=False):
+        case Call(name=name, arguments=(list_,), expand=False) if has_trait(name, Trait.CONVERTS):
             return only_element(collection.inside(list_).unwrapped)
     return None
 
@@ -54,17 +53,11 @@ def _origin(collection: Context) -> Context:
     match collection.node:
         case Conditional() if (branch := nonempty_branch(collection)) is not collection:
             return _origin(branch)
-        case Call(name="toset", arguments=(list_,), expand=False):
+        case Call(name=name, arguments=(list_,), expand=False) if has_trait(name, Trait.CONVERTS):
             return _origin(collection.inside(list_).unwrapped)
-        case Call(name="try" | "coalesce", arguments=(first, fallback)) if _is_empty_literal(fallback):
-            return _origin(collection.inside(first).unwrapped)
+        case Call(name=name, arguments=(first, fallback)) if has_trait(name, Trait.PICKS_ARGUMENT):
+            if is_empty_collection(collection.module, fallback):
+                return _origin(collection.inside(first).unwrapped)  # `try(var.vm.disks, [])`
         case For(body=Variable(name=name), grouping=False) as loop if name == loop.value_name:
             return _origin(collection.inside(loop.source).unwrapped)  # `{ for disk in var.disks : disk.name => disk }`
     return collection
-
-
-def _is_empty_literal(node: Expression) -> bool:
-    match unwrap(node):
-        case Tuple(items=()) | Object(items=()) | Call(name="toset", arguments=(Tuple(items=()),)):
-            return True
-    return False

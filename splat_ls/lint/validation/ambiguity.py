@@ -20,6 +20,7 @@ from splat_ls.syntax.nodes import (
     key_name,
     mentions,
 )
+from splat_ls.text.plurals import is_plural
 from splat_ls.value.type import SEQUENCES
 
 
@@ -53,18 +54,13 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
                 return True  # `format("CN=%s", …)`
             case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
                 return True  # `{ subnet_id = x[*].id }`
-            case None if is_opaque(use) and _is_singular(use.placed.attribute.name):
+            case None if is_opaque(use) and not is_plural(use.placed.attribute.name):
                 return True  # `password = …`
     return False
 
 
 def _is_one_of_results(use: Context) -> bool:
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
-
-
-def _is_singular(name: str) -> bool:
-    """Returns whether a name is like `password`, `address` or `status`, not `ids` or `allow_list`."""
-    return name.endswith(("ss", "us")) or not name.endswith(("s", "list"))
 
 
 def _may_lack_key(before: Context, after: Context) -> bool:

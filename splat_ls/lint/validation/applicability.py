@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_switch
@@ -223,7 +224,7 @@ def _passes_nothing_on(use: Context) -> bool:
         return use.node is children(use.parent.node)[-1]  # Any other argument has a fallback.
     if is_kept_by_consumer(use):
         return True
-    if use.consuming_function in ("jsonencode", "yamlencode"):
+    if has_trait(use.consuming_function, Trait.SERIALIZES):
         return True
     return isinstance(use.consumer, Expression) and _is_nothing(use.parent)  # `toset(…)`, `join(",", …)`
 

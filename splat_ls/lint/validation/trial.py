@@ -9,6 +9,7 @@ from typing import Final
 
 from splat_ls.diagnose.causes import ANY_VALUE
 from splat_ls.fixes.fix import Fix
+from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.syntax.nodes import Call, Expression, Literal, Object, Template, Tuple, children
 from splat_ls.text.span import Span, TextEdit
@@ -60,15 +61,15 @@ def _omit_other_items(context: Context) -> Iterator[TextEdit]:
         items = children(parent)
         if len(items) <= _MAX_ITEMS:
             continue
-        match parent:
-            case Template():
-                others = [part for part in items if part is not child and not isinstance(part, Literal)]
-                yield from (TextEdit(context.span(part), "-") for part in others)
-            case Tuple() | Object() | Call(name="concat" | "merge" | "setunion", expand=False):
-                kept = context.span(child)
-                closing = context.source_text[parent.end - 1]
-                yield TextEdit(Span(context.span(items[0]).start, kept.start), "")
-                yield TextEdit(Span(kept.end, context.span(parent).end), "\n" + closing)
+        is_combining = isinstance(parent, Call) and has_trait(parent.name, Trait.COMBINES) and not parent.expand
+        if isinstance(parent, Template):
+            others = [part for part in items if part is not child and not isinstance(part, Literal)]
+            yield from (TextEdit(context.span(part), "-") for part in others)
+        elif isinstance(parent, Tuple | Object) or is_combining:
+            kept = context.span(child)
+            closing = context.source_text[parent.end - 1]
+            yield TextEdit(Span(context.span(items[0]).start, kept.start), "")
+            yield TextEdit(Span(kept.end, context.span(parent).end), "\n" + closing)
 
 
 def _growth(edits: Iterable[TextEdit]) -> int:

@@ -331,3 +331,13 @@ resource "other_thing" "this" {
 #> manual: Use `flatten(local.pairs)`
   }
 }
+
+### A name that only ends in `s` is no plural
+locals {
+  address = terraform_data.maybe[*].id
+  a       = upper(local.address)
+#>                ^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `[for o in local.address : upper(o)]`
+  b       = lower(local.address)
+}

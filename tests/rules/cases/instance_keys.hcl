@@ -521,3 +521,36 @@ resource "terraform_data" "this" {
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.some` uses `for_each`, so it needs a key
 #> manual: Use `terraform_data.some[each.key].id`
 }
+
+### Every spelling of `on ? x : {}` has some of the keys of `x`
+resource "terraform_data" "this" {
+  for_each = !var.on ? {} : var.sites
+  input    = terraform_data.site.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.site[each.key].id`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
+}
+
+locals { none = tomap({}) }
+resource "terraform_data" "this" {
+  for_each = var.on ? var.sites : local.none
+  input    = terraform_data.site.id
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.site[each.key].id`
+#> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.site)[*].id`
+}
+
+### A validation only makes a switch if it tests the variable itself
+variable "even" {
+  type = number
+  validation {
+    condition     = contains([0], var.even % 2)
+    error_message = "Must be even."
+  }
+}
+resource "terraform_data" "this" { count = var.even }
+locals { a = upper(terraform_data.this[*].id) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `[for o in terraform_data.this : upper(o.id)]`

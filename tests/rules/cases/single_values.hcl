@@ -61,3 +61,15 @@ locals { a = try(element(var.names, terraform_data.single[*].input), "") }
 #> unsafe: Use `terraform_data.single.input`
 #> unsafe: Use `one(terraform_data.single[*].input)`
 #> guess: Use `[for o in terraform_data.single[*].input : element(var.names, o)]` (for each element)
+
+### A block with `enabled` is no list, but it can be an element
+resource "terraform_data" "this" {
+  lifecycle { enabled = var.on }
+}
+locals {
+  a = chunklist(terraform_data.this, 2)
+#>              ^^^^^^^^^^^^^^^^^^^ warning missing-splat: `terraform_data.this` uses `enabled`, so it's one object or null, not a list
+#> unsafe: Use `terraform_data.this[*]`
+  b = index([terraform_data.this], terraform_data.this)
+  c = coalesce(terraform_data.this, null)
+}

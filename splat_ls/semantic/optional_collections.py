@@ -1,0 +1,38 @@
+"""Recognizes a collection that's only there on a condition: `on ? x : {}`."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.module.module import Module
+from splat_ls.semantic.references import definition
+from splat_ls.syntax.nodes import Call, Conditional, Expression, Node, Object, Tuple
+
+
+class OptionalCollection(NamedTuple):
+    """The parts of a conditional that gives `collection` if `condition` is `truth`, and `fallback` otherwise."""
+
+    collection: Expression
+    fallback: Expression
+    condition: Expression
+    truth: bool
+
+
+def optional_collection(module: Module, node: Node | None) -> OptionalCollection | None:
+    """Returns the parts of `on ? x : []` or `off ? {} : x`, None for any other node."""
+    match node:
+        case Conditional(condition=condition, yes=yes, no=no) if is_empty_collection(module, no):
+            return OptionalCollection(yes, fallback=no, condition=condition, truth=True)
+        case Conditional(condition=condition, yes=yes, no=no) if is_empty_collection(module, yes):
+            return OptionalCollection(no, fallback=yes, condition=condition, truth=False)
+    return None
+
+
+def is_empty_collection(module: Module, node: Expression) -> bool:
+    """Returns whether a node is like `[]`, `{}` or `toset([])`, also through locals."""
+    written = definition(module, node)
+    match written:
+        case Call(name=name, arguments=(converted,)) if has_trait(name, Trait.CONVERTS):
+            written = definition(module, converted)
+    return isinstance(written, Tuple | Object) and not written.items
