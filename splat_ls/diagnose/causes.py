@@ -5,36 +5,28 @@ A suspect is only the cause if replacing it makes the failure go away.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import Enum
-from itertools import chain, islice
+from itertools import islice
 from typing import Final
 
-from splat_ls.diagnose.default_errors import default_errors
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite, error_sites
-from splat_ls.diagnose.key_problems import key_problem
-from splat_ls.diagnose.map_splats import MapUse, map_use
 from splat_ls.diagnose.messages import as_code
-from splat_ls.diagnose.nesting import list_items, nests_by_mistake
-from splat_ls.diagnose.type_errors import is_repaired_by, type_errors, would_parse_strings
+from splat_ls.diagnose.type_errors import is_repaired_by, would_parse_strings
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.intent.single_objects import enabled_block_as_list, is_loop_over_object, is_one_object
+from splat_ls.intent.nesting import list_items
+from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.module.file_names import local_path
-from splat_ls.module.locations import defining_attribute
-from splat_ls.module.module import Module
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import binding_iteration, upstream
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.readers import affected_attributes, direct_uses, variable_uses
-from splat_ls.semantic.references import block_reference
-from splat_ls.semantic.splats import plain_splat, splats
+from splat_ls.semantic.readers import direct_uses, variable_uses
+from splat_ls.semantic.splats import plain_splat
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.splat.render import tokens_with_trivia
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
-    Binary,
     Call,
     Conditional,
     For,
@@ -53,7 +45,6 @@ ANY_VALUE: Final = "(_)"
 
 
 class CauseKind(Enum):
-    REPORTED = "a mistake that has a finding of its own, such as `map[*]`"
     NESTED_LISTS = "a forgotten `flatten`"
     NOT_EXPANDED = "a forgotten `...`"
     OPTIONAL_INSTANCE = "a forgotten `one`"
@@ -73,19 +64,8 @@ class Cause:
     """Replaces the message about the failing use, if that would hide the point."""
 
 
-def cause_of(site: ErrorSite, attribute: AttributeContext) -> Cause | None:
-    """Returns the cause of a failure, None if the failing operation itself is the mistake.
-
-    `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
-    """
-    for part in upstream(attribute.context_of(site.context.node)):
-        if (mistake := _reported_mistake(part)) and is_repaired_by(site, part, mistake.repair):
-            return mistake
-    return _in_called_module(site) or next(possible_causes(site), None)
-
-
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
-    """Yields the possible causes of a failure that have no finding of their own, the most likely first."""
+    """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
     detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object, _not_expanded]
     expected = site.failure.expected
@@ -100,69 +80,6 @@ def possible_causes(site: ErrorSite) -> Iterator[Cause]:
         for suspect in filter(None, map(detect, parts)):
             if is_repaired_by(site, suspect.context, suspect.repair):
                 yield suspect
-
-
-def failures_of(cause: Cause, module: Module) -> Iterator[ErrorSite]:
-    """Yields the failures that a cause has in a module, nearest first."""
-    origin = cause.context.attribute
-    for placed in chain([origin.placed], affected_attributes(origin)):
-        attribute = AttributeContext(module, placed)
-        for site in (*type_errors(attribute), *default_errors(attribute)):
-            other = cause_of(site, attribute)
-            if other and other.context.identity == cause.context.identity:
-                yield site
-
-
-def derives_from_mistake(context: Context) -> bool:
-    """Returns whether a value is built from one whose wrong shape has a finding of its own."""
-    return any(_reported_mistake(part) for part in upstream(context))
-
-
-def _reported_mistake(context: Context) -> Cause | None:
-    """Returns a node as a cause if a rule reports it by its form, so that its uses need no findings."""
-    if context.consuming_loop and is_loop_over_object(context.outer.parent):
-        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
-    if _has_wrong_shape(context):
-        return Cause(CauseKind.REPORTED, context, ANY_VALUE)
-    return None
-
-
-def _has_wrong_shape(context: Context) -> bool:
-    """Returns whether a node is like `a + b` of lists, `map[*].id`, `counted.id`, `[x[*].id]` or `length(enabled)`."""
-    if isinstance(context.node, Binary) and context.node.operator == "+":
-        return context.value().error is not None  # `list + list` fails, but still counts as a number.
-    if any(map_use(splat) is MapUse.MISTAKE for splat in splats(context)):
-        return True
-    if (reference := block_reference(context)) and key_problem(reference):
-        return True
-    return nests_by_mistake(context) or enabled_block_as_list(context) is not None
-
-
-def _in_called_module(site: ErrorSite) -> Cause | None:
-    """Returns the `x[*]` of a map in a local module, if the failing value comes from there."""
-    provenance = site.provenance
-    if provenance is None or not provenance.calls:
-        return None
-    found = defining_attribute(site.attribute.module, provenance)
-    if found is None or not _are_local(site.attribute.module, provenance.calls):
-        return None  # An installed module has no findings, so its caller needs one.
-    module, _, placed = found
-    splat = AttributeContext(module, placed).context_of(provenance.node)
-    if splat.is_alone_in_brackets:
-        return _reported_mistake(splat.outer.parent)
-    return _reported_mistake(splat)
-
-
-def _are_local(module: Module, calls: Sequence[str]) -> bool:
-    """Returns whether a chain of calls stays within the user's own code."""
-    for name in calls:
-        child = module.child(name)
-        assert child  # The value has come from there.
-        sources = {call.name: call.source for call in module.sources.index.calls()}
-        if local_path(sources[name]) is None:
-            return False
-        module = child
-    return True
 
 
 def _swapped_variables(source: Context) -> Cause | None:

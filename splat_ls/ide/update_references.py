@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Final
 
 from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.fixes.keep_order import ordered_loop
@@ -14,7 +13,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.lint.checker import Unchecked, check_guarded, check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.rule import Violation
+from splat_ls.lint.rule import Topic, Violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import valid_fixes
 from splat_ls.module.declaration import Declaration, Repetition, block_address
@@ -29,11 +28,6 @@ from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import Binary, Call, For, IndexStep, Keyword, Number, TemplateFor, Traversal
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span, TextEdit
-
-REFERENCE_CODES: Final = frozenset(
-    {"wrong-instance-key", "map-splat", "missing-splat", "single-value-splat", "type-mismatch"}
-)
-"""The rules that report references after a block's `count`, `for_each` or `enabled` has changed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +87,9 @@ def _own_attributes(module: Module, address: str) -> Iterator[tuple[str, Offset,
 
 
 def _is_about(finding: Finding, address: str) -> bool:
-    return finding.code in REFERENCE_CODES and finding.origin == address and finding.severity.reaches(Severity.WARNING)
+    return (
+        Topic.REFERENCES in finding.topics and finding.origin == address and finding.severity.reaches(Severity.WARNING)
+    )
 
 
 def _repair(finding: Finding) -> Fix | None:

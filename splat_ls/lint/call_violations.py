@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from splat_ls.diagnose.call_failures import CallProblem, Risk, argument_problem
-from splat_ls.diagnose.causes import derives_from_mistake
 from splat_ls.diagnose.messages import as_clause, as_code
 from splat_ls.lint.rule import Violation
 from splat_ls.lint.settings import Severity
@@ -21,10 +21,10 @@ def switched_off_in_call(argument: AttributeContext) -> Iterator[Violation]:
 
 def mismatch_in_call(argument: AttributeContext) -> Iterator[Violation]:
     """Reports `subnet = x[*].id` if the variable has no type, and the module uses it as a string."""
-    problem = argument_problem(argument, Risk.UNTYPED)
-    if problem and not derives_from_mistake(argument.root):  # `subnet = [x[*].id]` has a finding of its own.
+    if problem := argument_problem(argument, Risk.UNTYPED):
         severity = Severity.ERROR if problem.always_fails else Severity.WARNING
-        yield _violation(argument, _failure_message(problem), severity)
+        violation = _violation(argument, _failure_message(problem), severity)
+        yield replace(violation, operand=argument.root)  # `subnet = [x[*].id]` has a finding of its own.
 
 
 def unknown_count_in_call(argument: AttributeContext) -> Iterator[Violation]:

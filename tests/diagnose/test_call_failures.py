@@ -4,9 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.lint.call_violations import mismatch_in_call
-from splat_ls.semantic.context import AttributeContext
-from tests.module.support import module_of
 from tests.rules.support import findings_of
 from tests.support.terraform import failing_plans, write
 
@@ -46,10 +43,9 @@ def files_with(child, argument="terraform_data.subnet[*].id"):
 
 
 def reported(files):
-    module = module_of(files)
-    *_, argument = module.declaration("module.m").section.attributes()
-    for violation in mismatch_in_call(AttributeContext(module, argument)):
-        return violation.message.replace("This makes the module's", f"{violation.severity.value}:")
+    for _, finding in findings_of(files):
+        if finding.code == "type-mismatch":
+            return finding.message.replace("This makes the module's", f"{finding.severity.value}:")
     return None
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.messages import as_clause, as_code, describe
@@ -14,24 +13,20 @@ from splat_ls.fixes.fix import Fix
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
 from splat_ls.lint.checker import check_attribute
 from splat_ls.lint.finding import Finding
+from splat_ls.lint.rule import Category, Topic
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.splats import splats
+from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Traversal
 from splat_ls.syntax.parser import parse_expression
-from splat_ls.value.failure import Demand
+from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
-
-_MISREADINGS: Final = frozenset({"invalid-splat", "map-splat", "single-value-splat"})
-"""The rules about a splat or `for` that doesn't do what it seems to, even if its inference has no failure."""
-_CAVEATS: Final = frozenset({"fails-by-default", "nullable-list-splat"})
-"""The rules about code that only fails with some inputs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,15 +44,15 @@ def find_mistake(context: Context) -> Mistake | None:
     sites = failures_in(context)
     for finding in _findings(context):
         subject = context.attribute.expression_at(finding.span)
-        if subject is None or finding.code in _CAVEATS:
+        if subject is None or Topic.INPUTS in finding.topics:
             continue
         site = next((site for site in sites if site.context.node is subject.node), None)
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
             return _from_finding(subject, finding, fails=_makes_fail(site, context))
-        if site and finding.code == "unknown-attribute":
+        if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
             return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
-        if is_serious and subject.node is context.node and finding.code in _MISREADINGS:
+        if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
             return _from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
 
     for site in sites:
@@ -70,7 +65,7 @@ def find_mistake(context: Context) -> Mistake | None:
 def find_for_each_mistake(for_each: Context) -> Mistake | None:
     """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
     for finding in _findings(for_each):
-        if finding.code == "for-each-list":
+        if Topic.INSTANCES in finding.topics:
             return _from_finding(for_each, finding, fails=True)
     return None
 
@@ -95,8 +90,9 @@ def failures_in(context: Context) -> list[ErrorSite]:
 
 
 def _findings(context: Context) -> Sequence[Finding]:
-    """Returns the findings of a node's attribute. Code still fails if its rule is off, so settings don't count."""
-    return check_attribute(context.attribute, RULES, Settings())
+    """Returns the findings that touch a node. Code still fails if its rule is off, so settings don't count."""
+    within = context.span() if context.consumer else None  # A long value is underlined at its name.
+    return check_attribute(context.attribute, RULES, Settings(), within=within)
 
 
 def _makes_fail(site: ErrorSite, context: Context) -> bool:
@@ -111,12 +107,13 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
 def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
     sentence = finding.message
-    if finding.code == "map-splat":
-        sentence = _map_sentence(subject, fails=fails)
+    maps = [splat for splat in splats(subject) if splat.role is Role.MAP]
+    if maps and Topic.SOURCE in finding.topics and finding.category is Category.MISTAKE:
+        sentence = _map_sentence(maps[0], fails=fails)
     if fails:
         sentence = f"Fails: {as_clause(sentence)}"
 
-    if finding.code == "legacy-splat-index" and isinstance(subject.node, Traversal):
+    if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
         loop = to_for(subject.node, subject.source_text, subject.scope)
         return Mistake(f"{sentence}, like this:", code=loop, finding=finding)
@@ -125,9 +122,8 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
     return Mistake(f"{sentence}. Probably meant:", code=_as_for(subject, finding.fixes[0]), finding=finding)
 
 
-def _map_sentence(subject: Context, *, fails: bool) -> str:
+def _map_sentence(splat: Splat, *, fails: bool) -> str:
     """Returns a shorter sentence than the finding's, which editors show in the same popup."""
-    splat = next(splat for splat in splats(subject) if splat.role is Role.MAP)
     source = splat.source_value
     kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
     sentence = f"{source_phrase(splat)} is {kind}"

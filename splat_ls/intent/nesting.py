@@ -1,0 +1,44 @@
+"""Tells whether brackets around lists are meant to build a list of lists."""
+
+from __future__ import annotations
+
+from splat_ls.functions.signatures import Trait, has_trait, signature
+from splat_ls.module.expected_type import expectation
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.readers import direct_uses
+from splat_ls.semantic.references import exact_address
+from splat_ls.syntax.nodes import Call, Traversal, Tuple
+from splat_ls.value.type import SEQUENCES
+
+
+def list_items(brackets: Context) -> list[Context]:
+    """Returns the items in brackets that are lists or sets."""
+    assert isinstance(brackets.node, Tuple)
+    items = [brackets.inside(item) for item in brackets.node.items]
+    return [item for item in items if item.value().is_sequence]
+
+
+def is_nesting_wanted(brackets: Context) -> bool:
+    """Returns whether all uses of some brackets take a list of lists."""
+    if isinstance(brackets.consumer, Tuple):
+        return True  # `[[x[*].id]]`
+    uses = list(direct_uses(brackets))
+    return bool(uses) and all(_takes_lists(use) for use in uses)
+
+
+def _takes_lists(use: Context) -> bool:
+    """Returns whether a use makes sense for a list of lists."""
+    node = use.unwrapped.node
+    if isinstance(node, Traversal) and not exact_address(node):
+        return True  # `local.nested[0]`
+    match use.consumer:
+        case Call(name=name, expand=expand):
+            is_unknown_function = signature(name) is None
+            return has_trait(name, Trait.TAKES_NESTED_LISTS) or expand or is_unknown_function
+        case Traversal():
+            return True  # `[x[*].id][0]`
+        case None if use.placed.attribute.name in ("for_each", "triggers_replace"):
+            return True
+        case None:
+            return expectation(use.module, use.placed).type.member(0).kind in SEQUENCES
+    return use.consuming_loop is not None
