@@ -18,7 +18,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.nesting import list_items
 from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, upstream
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import direct_uses, variable_uses
@@ -46,6 +46,7 @@ ANY_VALUE: Final = "(_)"
 
 class CauseKind(Enum):
     NESTED_LISTS = "a forgotten `flatten`"
+    BRACKETS = "brackets around lists"
     NOT_EXPANDED = "a forgotten `...`"
     OPTIONAL_INSTANCE = "a forgotten `one`"
     SWAPPED_VARIABLES = "`for value, key in …`"
@@ -62,6 +63,12 @@ class Cause:
     repair: str
     message: str | None = None
     """Replaces the message about the failing use, if that would hide the point."""
+
+    @property
+    def place(self) -> str:
+        """The name of the attribute that it's in, for a message."""
+        placed = self.context.placed
+        return as_code(f"local.{placed.attribute.name}" if placed.blocks[0].type == "locals" else placed.attribute.name)
 
 
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
@@ -200,16 +207,21 @@ def _nested_lists(context: Context) -> Cause | None:
             return None
     if _picks_inner_list(context):
         return None
-    return Cause(CauseKind.NESTED_LISTS, context, repair)
+    return Cause(CauseKind.BRACKETS if isinstance(context.node, Tuple) else CauseKind.NESTED_LISTS, context, repair)
 
 
 def _picks_inner_list(lists: Context) -> bool:
     """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
-    for use in direct_uses(lists):
-        node = use.unwrapped.node
-        if isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep) and not use.unwrapped.value().error:
-            return True
-    return False
+
+    def search(attribute: AttributeContext) -> bool:
+        for use in direct_uses(attribute.context_of(lists.node)):
+            node = use.unwrapped.node
+            is_indexed = isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep)
+            if is_indexed and not use.unwrapped.value().error:
+                return True
+        return False
+
+    return lists.attribute.cached((_picks_inner_list, lists.node.start, lists.node.end), search)  # Each use asks.
 
 
 def _loop_over_lists(context: Context) -> Cause | None:

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass
-
-from splat_ls.diagnose.default_errors import default_errors
 from splat_ls.diagnose.error_site import ErrorSite, failures_at
+from splat_ls.diagnose.shared_cause import SharedCause
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.readers import dependents
 from splat_ls.semantic.references import canonical, local_of, resolved_path
-from splat_ls.semantic.splats import Splat, evaluated_splats
-from splat_ls.syntax.nodes import Expression, Traversal, Variable, walk
+from splat_ls.semantic.splats import Splat
+from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable, walk
 from splat_ls.value.value import Nullness, Tristate
 
 
@@ -40,51 +36,35 @@ def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | N
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):
             continue
-        declared = reference.value()
-        if declared.is_collection and reference.by_default.value().is_null:
+        if _is_only_tested(reference, site.context):
+            continue  # In `length(var.a == null ? var.b : [])`, the null that fails is `var.b`.
+        if reference.value().is_collection and reference.by_default.value().is_null:
             return reference
     return None
 
 
-@dataclass(frozen=True, slots=True)
-class NullUse:
-    """A use that fails for null. `collection` is the context's node, or the source of its splat."""
-
-    context: Context
-    collection: Expression
-
-    @property
-    def is_splat(self) -> bool:
-        return self.collection is not self.context.node
-
-
-def uses_of_same_null(use: NullUse) -> Iterator[NullUse]:
-    """Yields the uses in a module that fail because of the same variable's default, in a fixed order.
-
-    It yields none for a use that stands alone, such as one in a test file, which sets its own variables.
-    """
-    module = use.context.module
-    path = resolved_path(module, use.collection)
-    # Only `var.a.b` means the same everywhere, unlike `each.value.b`.
-    root, *steps = path
-    is_variable = root == canonical(module, Variable(0, 0, "var")) and all(isinstance(step, str) for step in steps)
-    is_in_test = use.context.placed.blocks[0].type in ("run", "variables")
-    if not is_variable or is_in_test:
-        return
-    for _, _, placed in dependents(module, f"var.{steps[0]}"):
-        for other in _null_uses(AttributeContext(module, placed)):
-            if resolved_path(module, other.collection) == path:
-                yield other
+def _is_only_tested(reference: Context, operand: Context) -> bool:
+    """Returns whether a reference's value doesn't become that of an operand around it, with the defaults."""
+    if reference.by_default.guard.reach is Tristate.NO:
+        return True  # It's in the other branch.
+    while reference.node is not operand.node:
+        parent = reference.parent
+        if isinstance(parent.node, Conditional) and parent.node.condition is reference.node:
+            return True
+        reference = parent
+    return False
 
 
-def _null_uses(attribute: AttributeContext) -> Iterator[NullUse]:
-    """Yields the uses like `var.disks[*].size` and `length(var.disks)`, which both fail for a list that's null."""
-    for splat in evaluated_splats(attribute):
-        if may_splat_null(splat) and splat.context.guard.reach is not Tristate.NO:
-            yield NullUse(splat.context, splat.site.source)
-    for site in default_errors(attribute):
-        if reference := null_collection(site, attribute):
-            yield NullUse(reference, reference.expression)
+def null_cause(context: Context, null: Expression) -> SharedCause | None:
+    """Returns the variable, or the attribute of one, that a null expression in an attribute is."""
+    root, *steps = resolved_path(context.module, null)
+    names = [step for step in steps if isinstance(step, str)]
+    # Only `var.a.b` means the same everywhere, unlike `each.value.b` and `var.a[each.key]`.
+    if root != canonical(context.module, Variable(0, 0, "var")) or names != steps or not names:
+        return None
+    if context.placed.blocks[0].type in ("run", "variables"):
+        return None  # A test sets its own variables.
+    return SharedCause(f"var.{names[0]}", tuple(names[1:]))
 
 
 def _is_tested(splat: Splat) -> bool:

@@ -35,20 +35,21 @@ def type_errors(attribute: AttributeContext) -> list[ErrorSite]:
 
 def is_repaired_by(site: ErrorSite, changed: Context, code: str) -> bool:
     """Returns whether the failure goes away if a node of this or another attribute is replaced."""
-    module = AttributeContext(site.attribute.module, changed.placed).edited([TextEdit(changed.span(), code)]).module
-    after = AttributeContext(module, site.attribute.placed)
-    failing = [remaining.failure.operand for remaining in type_errors(after)]
-    if site.attribute.identity != changed.attribute.identity:
-        return all(operand is not site.failure.operand for operand in failing)
 
-    # The attribute has been parsed again, so only its position identifies the operand.
+    def remaining_operands(attribute: AttributeContext) -> set[tuple[RelOffset, RelOffset]]:
+        edited = AttributeContext(attribute.module, changed.placed).edited([TextEdit(changed.span(), code)])
+        sites = type_errors(AttributeContext(edited.module, attribute.placed))
+        return {(remaining.failure.operand.start, remaining.failure.operand.end) for remaining in sites}
+
     def moved(offset: RelOffset) -> RelOffset:
-        if offset < changed.node.end:
+        if site.attribute.identity != changed.attribute.identity or offset < changed.node.end:
             return offset
         return offset + len(code) - len(changed.text)
 
-    position = (moved(site.failure.operand.start), moved(site.failure.operand.end))
-    return all((operand.start, operand.end) != position for operand in failing)
+    # All failures of an attribute ask about the same suspects.
+    key = is_repaired_by, changed.placed.attribute, changed.node.start, changed.node.end, code
+    operand = site.failure.operand
+    return (moved(operand.start), moved(operand.end)) not in site.attribute.cached(key, remaining_operands)
 
 
 def would_parse_strings(actual: Value, expected: Type) -> bool:

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.diagnose.null_defaults import NullUse, uses_of_same_null
-from splat_ls.fixes.fix import Candidate, CauseFix, Fix
+from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import parameter_for
 from splat_ls.semantic.references import BlockReference, canonical, prefix
-from splat_ls.semantic.splats import Splat, plain_splat, splats
+from splat_ls.semantic.splats import Splat, plain_splat
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, ObjectItem, Template, Traversal, Tuple, Unary, walk
 from splat_ls.text.span import Span
 
@@ -45,10 +44,23 @@ def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
             yield replace_node(context, f"try({context.placed.text_of(call)}, null)", call)
 
 
-def null_fixes(first: NullUse) -> Iterator[Candidate]:
-    """Yields the fix that takes an empty collection for null, in all uses that fail."""
-    later = [use for use in uses_of_same_null(first) if use.context.identity != first.context.identity]
-    yield CauseFix([(use.context, _with_coalesce(use)) for use in (first, *later)])
+def null_collection_fix(context: Context) -> Fix | None:
+    """Returns the fix that takes an empty collection for null in `length(var.names)`."""
+    empty = "{}" if context.value().is_map else "[]"
+    return replace_node(context, f"coalesce({context.text}, {empty})")
+
+
+def null_splat_fix(splat: Splat) -> Fix | None:
+    """Returns the fix that takes an empty list for null in `var.disks[*].size`."""
+    if splat.site.outer:
+        return _with_inner_coalesce(splat)
+    source = f"coalesce({splat.source_code}, [])"
+    match splat.site.rest:
+        case ():
+            return replace_node(splat.context, f"{source}[*]{splat.each_code}")
+        case (IndexStep(), *_):
+            return None  # `var.disks.*.size[0]` fails for an empty list, too.
+    return replace_node(splat.context, source, splat.site.source)  # The `.*` of `var.disks.*.size[*]` has to stay.
 
 
 def refuses_null(context: Context) -> bool:
@@ -92,25 +104,6 @@ def _spans_of_instance(whole: Context, reference: BlockReference) -> Iterator[Sp
             start = prefix(node, length)
             if canonical(whole.module, start) == instance:
                 yield whole.span(start)
-
-
-def _with_coalesce(use: NullUse) -> Fix | None:
-    """Returns the fix that takes an empty collection for null in one use."""
-    context = use.context
-    if not use.is_splat:
-        empty = "{}" if context.value().is_map else "[]"
-        return replace_node(context, f"coalesce({context.text}, {empty})")
-
-    splat = next(splat for splat in splats(context) if splat.site.source.end == use.collection.end)
-    if splat.site.outer:
-        return _with_inner_coalesce(splat)
-    source = f"coalesce({splat.source_code}, [])"
-    match splat.site.rest:
-        case ():
-            return replace_node(context, f"{source}[*]{splat.each_code}")
-        case (IndexStep(), *_):
-            return None  # `var.disks.*.size[0]` fails for an empty list, too.
-    return replace_node(context, source, use.collection)  # The `.*` of `var.disks.*.size[*]` has to stay.
 
 
 def _with_inner_coalesce(splat: Splat) -> Fix | None:

@@ -11,7 +11,8 @@ from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
-from splat_ls.lint.checker import Unchecked, check_guarded, check_once, in_file, unsuppressed
+from splat_ls.lint.attribute_checker import Unchecked, check_guarded
+from splat_ls.lint.checker import check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Topic, Violation
 from splat_ls.lint.settings import Settings, Severity

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
 from splat_ls.lint.rule import Violation
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
@@ -26,6 +26,11 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
     subject = violation.subject
     context = violation.context
     match subject:
+        case ErrorSite() if code == "bracketed-splat":
+            # Brackets in a local or a `for_each` used to be reported by the failure at their use.
+            yield "missing-splat" if subject.kind is ErrorKind.MISSING_SPLAT else "type-mismatch"
+            if subject.step and has_splat(context.node):
+                yield from _codes_of_use(context)
         case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
             # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import partial
+from typing import NamedTuple
 
 from splat_ls.diagnose.causes import ANY_VALUE
 from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.shared_cause import SharedCause, cause_at
 from splat_ls.diagnose.type_errors import is_repaired_by
 from splat_ls.lint.rule import Rule
 from splat_ls.module.file_names import local_path
@@ -18,15 +21,38 @@ from splat_ls.syntax.nodes import Binary
 from splat_ls.text.span import Span
 
 
+class CalledShape(NamedTuple):
+    """A wrong shape in a called module, and the rule that reports it there."""
+
+    cause: SharedCause
+    code: str
+
+
 def follows_from_wrong_shape(site: ErrorSite, attribute: AttributeContext, rules: Sequence[Rule]) -> bool:
-    """Returns whether a failure goes away once a wrong shape is repaired.
+    """Returns whether a failure goes away once a wrong shape in its module is repaired.
 
     `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
     """
-    for part in upstream(attribute.context_of(site.context.node)):
-        if _has_own_finding(part, rules) and is_repaired_by(site, part, ANY_VALUE):
-            return True
-    return _is_from_called_module(site, rules)
+    parts = upstream(attribute.context_of(site.context.node))
+    return any(_has_own_finding(part, rules) and is_repaired_by(site, part, ANY_VALUE) for part in parts)
+
+
+def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledShape | None:
+    """Returns the `x[*]` of a map in a local module, if the failing value comes from there."""
+    provenance = site.provenance
+    if provenance is None or not provenance.calls:
+        return None
+    found = defining_attribute(site.attribute.module, provenance)
+    if found is None or not _are_local(site.attribute.module, provenance.calls):
+        return None  # An installed module has no findings.
+    module, declaration, placed = found
+    shape = AttributeContext(module, placed).context_of(provenance.node)
+    if shape.is_alone_in_brackets:
+        shape = shape.outer.parent
+    code = _reporting_rule(shape, rules)
+    if code is None:
+        return None
+    return CalledShape(replace(cause_at(shape), calls=provenance.calls, path=declaration.path), code)
 
 
 def is_built_from_wrong_shape(context: Context, rules: Sequence[Rule]) -> bool:
@@ -36,10 +62,13 @@ def is_built_from_wrong_shape(context: Context, rules: Sequence[Rule]) -> bool:
 def _has_own_finding(context: Context, rules: Sequence[Rule]) -> bool:
     if isinstance(context.node, Binary) and context.node.operator == "+":
         return context.value().error is not None  # `list + list` fails, but still counts as a number.
-    attribute = context.attribute
-    find = partial(_wrong_shapes, attribute, rules)
-    found = attribute.cached((_wrong_shapes, *rules), find)
-    return Span(context.node.start, context.node.end) in found
+    return _reporting_rule(context, rules) is not None
+
+
+def _reporting_rule(context: Context, rules: Sequence[Rule]) -> str | None:
+    """Returns the code of the rule that reports a node as a wrong shape."""
+    shapes = context.attribute.cached((_wrong_shapes, *rules), partial(_wrong_shapes, rules=rules))
+    return shapes.get(Span(context.node.start, context.node.end))
 
 
 def _wrong_shapes(attribute: AttributeContext, rules: Sequence[Rule]) -> Mapping[Span, str]:
@@ -50,19 +79,6 @@ def _wrong_shapes(attribute: AttributeContext, rules: Sequence[Rule]) -> Mapping
             node = violation.context.node
             found.setdefault(Span(node.start, node.end), rule.code)
     return found
-
-
-def _is_from_called_module(site: ErrorSite, rules: Sequence[Rule]) -> bool:
-    """Returns whether the failing value comes from the `x[*]` of a map in a local module."""
-    provenance = site.provenance
-    if provenance is None or not provenance.calls:
-        return False
-    found = defining_attribute(site.attribute.module, provenance)
-    if found is None or not _are_local(site.attribute.module, provenance.calls):
-        return False  # An installed module has no findings, so its caller needs one.
-    module, _, placed = found
-    splat = AttributeContext(module, placed).context_of(provenance.node)
-    return _has_own_finding(splat.outer.parent if splat.is_alone_in_brackets else splat, rules)
 
 
 def _are_local(module: Module, calls: Sequence[str]) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from lsprotocol import types
 
-from splat_ls.lint.checker import Unchecked
+from splat_ls.lint.attribute_checker import Unchecked
 from splat_ls.text.document import Document
 from splat_ls.text.markup import visible
 

@@ -47,6 +47,7 @@ MODULE = """
 variable "hosts" { type = list(object({ name = string })) }
 resource "terraform_data" "m" { for_each = toset(["a"]) }
 module "net" { source = "./net" }
+locals { nested = [var.hosts] }
 """
 
 
@@ -54,6 +55,8 @@ module "net" { source = "./net" }
     ("line", "former", "current"),
     [
         ('input = "id-${var.hosts[*].name[0]}"', "splat-in-string", "splat-index"),
+        ('input = [for host in local.nested : lookup(host, "name")]', "type-mismatch", "bracketed-splat"),
+        ("input = local.nested[*].name", "missing-splat", "bracketed-splat"),
         ("input = [var.hosts[*].nmae]", "bracketed-splat", "unknown-attribute"),
         ("for_each = var.hosts[*].nmae", "for-each-list", "unknown-attribute"),
         ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
 from splat_ls.text.span import apply_edits
-from tests.rules.support import files_of, findings_of
+from tests.rules.support import findings_of
 from tests.support.terraform import write
 
 MODULE = """
@@ -83,11 +83,6 @@ def test_one_cause(repair, code):
 def test_a_fix_stays_in_its_file():
     ((_, finding),) = findings_of({"main.tf": MODULE + MEMBERS, "locals.tf": PAIRS})
     assert finding.replacement == "flatten(local.pairs)"
-
-
-def test_cause_in_a_called_module():
-    caller = 'module "c" { source = "./c" }\nlocals { a = join(",", module.c.names) }\n#- c/main.tf\n'
-    assert findings_of(files_of(caller + MODULE + 'output "names" { value = [var.hosts[*].name] }\n')) == []
 
 
 @pytest.mark.parametrize(
@@ -179,8 +174,14 @@ def test_the_finding_is_as_severe_as_the_worst_use(later_use, severity):
     assert finding.severity.value == severity
 
 
-def test_a_use_with_an_ignore_comment_is_not_fixed_unseen():
-    uses = "locals { a = length(var.nics) }\nlocals { b = length(var.nics) } # splat-ls: ignore\n"
-    ((_, finding),) = findings_of({"main.tf": MODULE + uses})
-    assert finding.replacement == "coalesce(var.nics, [])"
+def test_a_cause_with_an_ignore_comment_is_not_fixed_unseen():
+    ((_, finding),) = findings_of({"main.tf": MODULE + PAIRS.replace("\n", " # splat-ls: ignore\n") + MEMBERS})
+    assert finding.replacement.startswith("flatten([for team")
     assert finding.best_fix is None
+
+
+def test_the_null_that_fails_is_blamed():
+    other = 'variable "own" {\n type = list(object({ ip = string }))\n default = null\n}\n'
+    for value in ("length(var.own == null ? var.nics : [])", "length(var.own != null ? var.own : var.nics)"):
+        ((_, finding),) = findings_of({"main.tf": f"{MODULE}{other}locals {{ a = {value} }}\n"})
+        assert finding.full_message == "Fails when `var.nics` is null: use `coalesce(var.nics, [])`"

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from splat_ls.lint.checker import check_attribute, is_trivial
+from splat_ls.lint.attribute_checker import check_attribute, is_trivial
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES

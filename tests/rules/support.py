@@ -26,6 +26,12 @@ def findings_of(files, rule=None, path="main.tf"):
     ]
 
 
+def uses_of(files, rule):
+    """Like `findings_of`, but with each use of a cause. Otherwise, a wrong finding could hide behind a right one."""
+    uses = [use for _, finding in findings_of(files, rule) for use in (finding, *finding.other_uses)]
+    return [(files["main.tf"].count("\n", 0, use.span.start), use) for use in sorted(uses, key=lambda use: use.span)]
+
+
 def check(text):
     """Returns the findings of main.tf."""
     return [finding for _, finding in findings_of(files_of(text))]

@@ -11,7 +11,7 @@ from splat_ls.diagnose.null_defaults import may_splat_null
 from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
-from splat_ls.lint.checker import check_attribute
+from splat_ls.lint.attribute_checker import check_attribute
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Category, Topic
 from splat_ls.lint.settings import Settings, Severity

@@ -111,3 +111,13 @@ resource "aws_instance" "this" { security_groups = [aws_instance.web[0].security
 locals { a = upper(element([terraform_data.three[*].id], 0)) }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+
+### Brackets keep their code in a local
+locals { nested = [var.names] }
+output "a" {
+  type  = list(string)
+  value = local.nested
+#>        ^^^^^^^^^^^^ warning bracketed-splat: The brackets in `local.nested` create a list of lists
+#> unsafe: Use `var.names` (without the brackets)
+#> unsafe: Use `flatten(local.nested)`
+}

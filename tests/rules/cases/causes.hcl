@@ -272,8 +272,8 @@ resource "other_thing" "this" {
   dynamic "user" {
     for_each = [var.names]
     content { name = upper(user.value) }
-#>                         ^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `var.names`
+#>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
+#> unsafe: Use `var.names` (without the brackets)
 #> manual: Use `[for o in user.value : upper(o)]`
   }
 }
@@ -282,7 +282,7 @@ resource "other_thing" "this" {
   dynamic "user" {
     for_each = [var.names, var.zones]
     content { name = upper(user.value) }
-#>                         ^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
 #> unsafe: Use `flatten([var.names, var.zones])`
 #> manual: Use `[for o in user.value : upper(o)]`
   }

@@ -1,0 +1,39 @@
+"""Identifies a cause that fails at several uses, so that their findings can be grouped."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from splat_ls.module.declaration import owner_address
+from splat_ls.semantic.context import Context
+
+
+@dataclass(frozen=True, slots=True)
+class SharedCause:
+    """Equal for all uses in a module. It refers to no tree, so it stays valid when other code is edited."""
+
+    address: str | None
+    """The local, output or variable. None for a `for_each` or a loop, whose uses are all in its block."""
+    part: tuple[str | int, ...] = ()
+    """Tells the causes in one declaration or block apart."""
+    calls: tuple[str, ...] = ()
+    """The module calls that lead to the declaration."""
+    path: str | None = field(default=None, compare=False)
+    """With `calls`, the file in which the cause has a finding of its own."""
+    has_repair: bool = field(default=False, compare=False)
+    """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
+
+
+def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
+    """Returns the cause that's an expression."""
+    placed = context.placed
+    node = context.node
+    if placed.blocks[-1].type == "locals" or (placed.blocks[-1].type, placed.attribute.name) == ("output", "value"):
+        return SharedCause(owner_address(placed), (node.start, node.end), has_repair=has_repair)
+    return SharedCause(None, (placed.start, node.start, node.end), has_repair=has_repair)
+
+
+def cause_in_variables(variables: Sequence[str]) -> SharedCause | None:
+    """Returns the cause that's the values of some variables together, None if there are none."""
+    return SharedCause(variables[0], tuple(variables[1:])) if variables else None

@@ -1,0 +1,189 @@
+"""Checks one attribute: runs the rules, validates their fixes, and applies the settings."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum
+from typing import Final
+
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.messages import describe_catch
+from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.fixes.fix import Applicability, Fix
+from splat_ls.lint.finding import Finding
+from splat_ls.lint.former_codes import former_codes, overlapping_codes
+from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.lint.validation.validate_fix import valid_fixes
+from splat_ls.lint.violations import Reported, violations
+from splat_ls.module.declaration import called_name
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.semantic.splats import Splat
+from splat_ls.syntax.items import PlacedAttribute
+from splat_ls.text.span import Offset, Span
+
+_VARIABLE: Final = r"var\.[A-Za-z_][\w-]*"
+_STRING: Final = rf'"(?:[^"{{\\]|\{{{_VARIABLE}\}})*"'
+"""A string that only interpolates whole variables: `"web-${var.env}"`."""
+_LIST: Final = rf'\[(?:[\s,\d]|(?!"\$){_STRING})*\]'
+"""Numbers and strings in brackets, but not `["${var.ids}"]`."""
+_HEREDOC: Final = r"<<[^{]*"
+_TRIVIAL: Final = re.compile(
+    rf"\s*(?:\d+|true|false|null|\{{\}}|{_HEREDOC}|{_VARIABLE}|{_STRING}|{_LIST})\s*", re.ASCII
+)
+
+
+class Fixes(Enum):
+    """Which fixes are validated and offered."""
+
+    ALL = "all"
+    AT_USES = "not those of a cause that one edit repairs, since only one of its uses will be shown"
+    NONE = "none"
+
+
+@dataclass(frozen=True, slots=True)
+class Unchecked:
+    """An attribute that couldn't be checked, because of a limit or a bug of ours."""
+
+    offset: Offset
+    reason: str
+    is_partly_checked: bool = False
+    crash: Exception | None = None
+
+    def shifted(self, by: Offset) -> Unchecked:
+        return replace(self, offset=self.offset + by)
+
+
+def check_guarded(
+    placed: PlacedAttribute,
+    module: Module,
+    rules: Sequence[Rule],
+    settings: Settings,
+    fixes: Fixes = Fixes.ALL,
+    within: Span | None = None,
+) -> tuple[list[Finding], Unchecked | None]:
+    """Returns the findings of an attribute, and the reason if it couldn't be checked in full. Never raises."""
+    try:
+        if is_trivial(module, placed):
+            return [], None
+        attribute = AttributeContext.of(module, placed)
+        findings = check_attribute(attribute, rules, settings, fixes, within)
+        if attribute.inference.is_truncated:
+            reason = "This value is very large, so only its types are checked"
+            return findings, Unchecked(placed.start, reason, is_partly_checked=True)
+        return findings, None
+    except RecursionError:
+        return [], Unchecked(placed.start, "This value is too deeply nested to be checked")
+    except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other attributes.)
+        # The error's own text may quote a secret.
+        reason = f"This value isn't checked because of an internal error ({type(error).__name__})"
+        return [], Unchecked(placed.start, reason, crash=error)
+
+
+def check_attribute(
+    attribute: AttributeContext,
+    rules: Sequence[Rule],
+    settings: Settings,
+    fixes: Fixes = Fixes.ALL,
+    within: Span | None = None,
+) -> list[Finding]:
+    """Returns the findings of an attribute, with the fixes that work. Offsets count from the start of its section.
+
+    `within` leaves out the findings that don't touch a span, and so saves validating their fixes.
+    """
+    off = {rule.code for rule in rules if settings.rules.get(rule.code, rule.severity) is Severity.OFF}
+    found = violations(attribute, rules, off)
+    if within:
+        found = [reported for reported in found if _span(reported.violation).touches(within)]
+    # The finding in a called module is off, and no other rule stands in for it.
+    found = [reported for reported in found if reported.shape_code not in off - settings.unselected]
+    valid = valid_fixes(attribute, list(_with_wanted_fixes(found, fixes)), rules)
+    findings = [_finding(reported, own, settings) for reported, own in zip(found, valid, strict=True)]
+    # A finding of a rule that's on can still be off under a former code.
+    return [finding for finding in findings if finding.severity is not Severity.OFF]
+
+
+def _with_wanted_fixes(found: Iterable[Reported], fixes: Fixes) -> Iterator[Violation]:
+    """Yields the violations, without the candidates that aren't needed. The repair of a cause is validated once."""
+    repaired: set[SharedCause] = set()
+    for reported in found:
+        violation = reported.violation
+        is_wanted = fixes is not Fixes.NONE
+        if violation.cause and violation.cause.has_repair:
+            is_wanted = fixes is Fixes.ALL and violation.cause not in repaired
+            repaired.add(violation.cause)
+        yield violation if is_wanted else replace(violation, fixes=())
+
+
+def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Finding:
+    violation = reported.violation
+    subject = violation.subject
+    former = tuple(former_codes(reported.rule.code, violation))
+    here = [fix for fix in fixes if fix.local is None]
+    return Finding(
+        reported.rule.code,
+        _configured_severity(reported, former, settings),
+        _span(violation),
+        _message(violation),
+        fixes=tuple(fix for fix in here if fix.applicability is not Applicability.GUESS),
+        guesses=tuple(fix for fix in here if fix.applicability is Applicability.GUESS),
+        fix_elsewhere=next((fix for fix in fixes if fix.local), None),
+        category=reported.rule.category,
+        topics=reported.rule.topics,
+        cause=violation.cause,
+        shape=violation.shape,
+        origin=violation.origin,
+        anchor=violation.context.placed.start,
+        former_codes=(*former, *overlapping_codes(violation)),
+        unfinished_name_end=subject.unfinished_name_end if isinstance(subject, ErrorSite) else None,
+    )
+
+
+def _configured_severity(reported: Reported, former: Sequence[str], settings: Settings) -> Severity:
+    """Returns the severity after the settings. One that hid the finding under a former code still does."""
+    if reported.rule.code in settings.rules:
+        return settings.rules[reported.rule.code]
+    for code in former:
+        if settings.rules.get(code) in (Severity.OFF, Severity.HINT) and code not in settings.unselected:
+            return settings.rules[code]
+    return reported.severity
+
+
+def _message(violation: Violation) -> str:
+    """Returns a violation's message, and says so if `try` or `can` hides its failure."""
+    if violation.is_static or not violation.explains:
+        return violation.message
+    effect = describe_catch(ErrorSite(violation.context.attribute, violation.explains[0]))
+    return f"{violation.message} ({effect})" if effect else violation.message
+
+
+def _span(violation: Violation) -> Span:
+    if violation.span:
+        return violation.span
+    if isinstance(violation.subject, Splat):
+        return violation.subject.span
+    return violation.context.span()
+
+
+def is_trivial(module: Module, placed: PlacedAttribute) -> bool:
+    """Returns whether an attribute can be skipped unparsed.
+
+    It skips types, literals and a plain `var.a`, which are left to `validate`, and strings of primitive variables.
+    """
+    attribute = placed.attribute
+    if placed.blocks[-1].type in ("variable", "output") and attribute.name in ("type", "default"):
+        return "*" not in attribute.text  # These can't refer to anything.
+    if attribute.name in ("count", "for_each"):
+        return False
+    if (call := called_name(placed)) and module.child(call):
+        return False  # `enabled = false` can make the module fail.
+    if not _TRIVIAL.fullmatch(attribute.text, attribute.value_start):
+        return False
+    is_in_dynamic = any(block.type == "dynamic" for block in placed.blocks)
+    if "${" not in attribute.text and not is_in_dynamic:
+        return True
+    # `"a-${var.list}"` fails, and in a `dynamic` block, `cidr = var.list` may stand for one element.
+    return all(module.value(variable).is_primitive for variable in re.findall(_VARIABLE, attribute.text))

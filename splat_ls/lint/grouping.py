@@ -1,0 +1,58 @@
+"""Makes one finding of the uses of each cause in a file. It comes last, after the rules that are off."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from dataclasses import replace
+from typing import TypeAlias
+
+from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.fixes.fix import Applicability, Fix, compatible
+from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.settings import Severity
+from splat_ls.text.span import Offset
+
+Repair: TypeAlias = Callable[[Offset, Finding], Finding]
+"""Returns a finding, given after the start of its section, with the fixes that edit its cause."""
+
+
+def group_key(section_start: Offset, cause: SharedCause) -> Hashable:
+    """Returns a key that's equal for the uses of a cause in a file."""
+    return cause if cause.address else (section_start, cause)
+
+
+def by_cause(found: Iterable[Placed]) -> list[list[Placed]]:
+    """Returns the uses of each cause. A finding without a shared cause is a group of its own."""
+    groups: dict[Hashable, list[Placed]] = {}
+    for number, (start, finding) in enumerate(found):
+        key = group_key(start, finding.cause) if finding.cause else number
+        groups.setdefault(key, []).append((start, finding))
+    return list(groups.values())
+
+
+def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
+    """Returns the finding of the first use, as severe as the worst, with fixes for all of them."""
+    # A rule that's set to `hint` is off for the command line.
+    start, first = next((use for use in uses if use[1].severity is not Severity.HINT), uses[0])
+    if first.cause is None:
+        return start, first
+    others = [finding.shifted(section - start) for section, finding in uses if finding is not first]
+    if first.cause.has_repair:
+        first = repair(start, first)
+    elif others:
+        edits_of_others = [other.fixes[0] for other in others if other.fixes]
+        first = replace(first, fixes=tuple(_joined(fix, edits_of_others) for fix in first.fixes))
+
+    severity = first.severity
+    for other in others:
+        if other.severity.reaches(severity):
+            severity = other.severity  # `--fail-level error` mustn't miss a use.
+    return start, replace(first, severity=severity, other_uses=tuple(others))
+
+
+def _joined(fix: Fix, others: Sequence[Fix]) -> Fix:
+    """Returns a fix that also makes the edits of others. It's only applied unseen if they all may be."""
+    whole = replace(fix, edits=compatible([fix, *others]))
+    if fix.applicability is Applicability.UNSAFE and any(o.applicability is not fix.applicability for o in others):
+        return replace(whole, applicability=Applicability.MANUAL)
+    return whole

@@ -1,0 +1,55 @@
+"""Finds the failing uses of causes in any file, whatever is being checked. Comments and baselines see all of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.lint.attribute_checker import Fixes, check_guarded, is_trivial
+from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Settings
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Span
+
+
+def uses_in(
+    tree: Tree, module: Module, rules: Sequence[Rule], touches: Callable[[Span], bool] = lambda _: True
+) -> Iterator[Placed]:
+    """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
+
+    A wrong shape counts as a use of itself, since it's the cause of failures in callers.
+    """
+
+    def find(attribute: AttributeContext) -> list[Finding]:
+        # The check of the file itself reports an attribute that can't be checked.
+        findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), Fixes.NONE)
+        uses = [replace(finding, cause=finding.cause or finding.shape) for finding in findings]
+        return [use.shifted(-attribute.placed.start) for use in uses if use.cause]  # A local can move in its block.
+
+    file_module = module.for_file(tree)
+    for start, section in zip(tree.starts, tree.sections, strict=False):
+        if not touches(Span(start, start + len(section.text))):
+            continue
+        for placed in section.attributes():
+            if touches(placed.text_span.shifted(start)) and not is_trivial(file_module, placed):
+                uses = AttributeContext(file_module, placed).cached((uses_in, *rules), find)
+                yield from ((start, use.shifted(placed.start)) for use in uses)
+
+
+def files_with_uses(cause: SharedCause, module: Module) -> Iterator[tuple[str, Module, SharedCause]]:
+    """Yields the files that can have uses of a cause outside its block, with their module and the cause there."""
+    if cause.address is None:
+        return
+    for path in module.files:
+        yield path, module, cause
+    if cause.path is None:
+        return
+    for call in cause.calls:
+        child = module.child(call)
+        assert child  # The value has come from there.
+        module = child
+    yield cause.path, module, replace(cause, calls=(), path=None)
