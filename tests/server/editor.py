@@ -110,12 +110,19 @@ class Editor:
 
     async def run(self, command: str) -> None:
         """Runs a command, and waits until it's done."""
+        assert "error" not in await self.answer(self.start(command))
+
+    def start(self, command: str) -> int:
+        """Starts a command, and returns the request's ID."""
         number = len(self._answers)
         self._send(
             {"id": number, "method": "workspace/executeCommand", "params": {"command": command, "arguments": []}}
         )
+        return number
+
+    async def answer(self, number: int) -> Json:
         await self.until(lambda: number in self._answers)
-        assert "error" not in self._answers[number]
+        return self._answers[number]
 
     async def until(self, condition: Callable[[], bool]) -> None:
         """Waits for messages that the server sends by itself."""
