@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -29,6 +30,21 @@ def test_a_finding_is_reported_once(modules: CommandLine) -> None:
     ran = modules("check --format concise")
     assert [line.split(": ")[0] for line in ran.out.split("\n")[:2]] == ["prod/common.tf:2:11", "prod/common.tf:5:11"]
     assert ran.out.endswith("\n2 findings in 1 file. All can be fixed with `splat-ls fix`.\n")
+
+
+def sarif_uris(splat_ls):
+    return set(re.findall(r'"uri": "(.*)"', splat_ls("check --format sarif").out))
+
+
+def test_sarif_names_the_target(modules):
+    assert sarif_uris(modules) == {"shared/common.tf"}
+
+
+def test_sarif_only_names_a_target_in_the_repository(modules, monkeypatch):
+    monkeypatch.chdir("prod")
+    assert sarif_uris(modules) == {"common.tf"}
+    subprocess.run(["git", "init", "-q", modules.folder], check=True)
+    assert sarif_uris(modules) == {"shared/common.tf"}
 
 
 def test_a_file_is_fixed_once(modules: CommandLine) -> None:

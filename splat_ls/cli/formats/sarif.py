@@ -6,10 +6,12 @@ Source: the specification by OASIS, and GitHub's manual, "SARIF support for code
 from __future__ import annotations
 
 import json
+import os
 import re
 from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from inspect import cleandoc
+from pathlib import Path
 from typing import Any, Final
 from urllib.parse import quote
 
@@ -119,4 +121,16 @@ def _region(region: Region) -> dict[str, int]:
 
 
 def _uri(path: str, folder: str) -> str:
-    return quote(relative_path(path, folder), errors="surrogateescape")
+    """Returns a file's URI, relative to `folder` if possible.
+
+    GitHub can't show a result in a symbolic link, so a target in `folder` is named instead.
+    """
+    target = Path(os.path.realpath(path))
+    real_folder = os.path.realpath(folder)
+    if target.is_relative_to(real_folder):
+        relative = target.relative_to(real_folder).as_posix()
+    else:
+        relative = relative_path(path, folder)
+    if os.path.isabs(relative):  # It's on another drive of Windows.
+        return Path(relative).as_uri()
+    return quote(relative, errors="surrogateescape")
