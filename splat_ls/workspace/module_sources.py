@@ -16,6 +16,7 @@ _GETTER: Final = re.compile(r"^\w+::")
 _SCHEME: Final = re.compile(r"^\w+://")
 _SCP_ADDRESS: Final = re.compile(r"^(git@[^:/]+):/?")
 _HOSTED_REPOSITORY: Final = re.compile(r"^((?:github\.com|bitbucket\.org)/[^/]+/[^/]+?)(?:\.git)?(?:/|$)")
+_S3_BUCKET_HOST: Final = re.compile(r"^([^./]+)\.((?:s3\.)?[^./]+\.amazonaws\.com)/")
 
 _VERSION: Final = re.compile(r"v?(\d{1,18}(?:\.\d{1,18}){0,2})(?:-([\w.-]+))?(?:\+[\w.-]+)?")
 _OPERATORS: Final = {
@@ -39,6 +40,7 @@ def _normalized(source: str) -> tuple[str, list[tuple[str, str]]]:
     location, _, query = source.partition("?")
     location = _GETTER.sub("", location)
     location = _SCP_ADDRESS.sub(r"ssh://\1/", location)  # `git@example.com:org/net.git`
+    location = _S3_BUCKET_HOST.sub(r"https://\2/\1/", location)  # `bucket.s3.amazonaws.com/net.zip`
     location = _SCHEME.sub("", location)
     location = _HOSTED_REPOSITORY.sub(r"\1.git/", location)  # `github.com/org/net`
     location = _DEFAULT_REGISTRY.sub("", location)  # `org/net/aws`

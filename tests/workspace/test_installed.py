@@ -49,6 +49,13 @@ def install(root, *records, code=NET, manifest=MANIFEST):
         ("bitbucket.org/org/net//a", "git::https://bitbucket.org/org/net.git//a", FOUND),
         ("git@example.com:net.git?ref=a/b&depth=1", "git::ssh://git@example.com/net.git?depth=1&ref=a%2Fb", FOUND),
         ("git::git@example.com:net.git//a", "git::ssh://git@example.com/net.git//a", FOUND),
+        ("parts.s3.amazonaws.com/net.zip", "s3::https://s3.amazonaws.com/parts/net.zip", FOUND),
+        ("other.s3.amazonaws.com/net.zip", "s3::https://s3.amazonaws.com/parts/net.zip", []),
+        ("parts.s3-us-east-2.amazonaws.com/n.zip//a", "s3::https://s3-us-east-2.amazonaws.com/parts/n.zip//a", FOUND),
+        ("s3::parts.s3.us-east-2.amazonaws.com/net.zip", "s3::https://s3.us-east-2.amazonaws.com/parts/net.zip", FOUND),
+        ("parts.s3.us-east-2.amazonaws.com/net.zip", "s3::https://s3.us-west-2.amazonaws.com/parts/net.zip", []),
+        ("s3.amazonaws.com/parts/net.zip?version=1", "s3::https://s3.amazonaws.com/parts/net.zip?version=1", FOUND),
+        ("www.googleapis.com/storage/v1/a/net.zip", "gcs::https://www.googleapis.com/storage/v1/a/net.zip", FOUND),
         ("/srv/net", "file:///srv/net", FOUND),
     ],
 )
