@@ -25,7 +25,7 @@ runs:
   using: composite
   steps:
     - id: python
-      uses: actions/setup-python@v5
+      uses: actions/setup-python@v6
       with:
         python-version: "3.13"
         update-environment: false
@@ -40,6 +40,6 @@ runs:
       run: |
         "$PYTHON" -m pip install --quiet --disable-pip-version-check --upgrade --target "$RUNNER_TEMP/splat-ls" "$GITHUB_ACTION_PATH"
         [ -z "$SPLAT_LS_OUTPUT" ] || exec > "$SPLAT_LS_OUTPUT"
-        # Paths and options are split at spaces, but globs in them aren't expanded. -P: never import from the repository.
+        # Paths and options are split at spaces, but the shell expands no globs. -P: never import from the repository.
         set -f
         PYTHONPATH="$RUNNER_TEMP/splat-ls" "$PYTHON" -P -m splat_ls check --format "$SPLAT_LS_FORMAT" $SPLAT_LS_ARGS -- $SPLAT_LS_PATHS

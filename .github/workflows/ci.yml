@@ -1,4 +1,3 @@
-# Not run yet.
 name: CI
 on:
   push: { branches: [main] }
@@ -13,10 +12,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
         with: { python-version: "3.13" }
-      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs the engines with it.
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs the engines with it.
         with: { init-shell: none }
       - name: Choose a random seed
         if: github.event_name == 'schedule'
@@ -34,8 +33,8 @@ jobs:
     timeout-minutes: 30
     steps:
       - run: git config --global core.autocrlf false # The tests compare files byte by byte.
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
         with: { python-version: "${{ matrix.python }}" }
       - run: python -m pip install -e ".[dev]"
       - run: python -m pytest -q -n auto
@@ -44,8 +43,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
         with: { python-version: "3.10" }
       - run: pipx run uv pip compile --python-version 3.10 --resolution lowest-direct --no-deps pyproject.toml -o lowest.txt
       - run: python -m pip install -r lowest.txt -e ".[dev]"
@@ -56,8 +55,8 @@ jobs:
     container: node:22-bookworm # The editors are Debian packages, some of which Ubuntu doesn't have.
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3
       - run: apt-get update && apt-get install --yes python3-venv
       - run: python3 -m venv .venv && .venv/bin/pip install .
       - run: PYTHON="$PWD/.venv/bin/python" tests/editors/run.sh
@@ -67,6 +66,6 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./
         with: { path: tests/examples, args: --exit-zero }

@@ -1,4 +1,4 @@
-# Publishes a tag such as v0.2.0 to PyPI, both marketplaces for VS Code extensions, and GitHub's registry. Not run yet.
+# Publishes a tag such as v0.2.0 to PyPI, both marketplaces for VS Code extensions, and GitHub's registry.
 name: Release
 on:
   push: { tags: ["v*"] }
@@ -13,7 +13,7 @@ jobs:
     environment: release
     permissions: { contents: read, id-token: write }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: grep --quiet "\"${GITHUB_REF_NAME#v}\"" splat_ls/__init__.py # The tag has to be the version.
       - run: pipx run build==1.6.1
       - uses: pypa/gh-action-pypi-publish@release/v1
@@ -24,8 +24,8 @@ jobs:
     environment: release
     defaults: { run: { working-directory: editors/vscode } }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with: { node-version: 22 }
       - run: npm ci --ignore-scripts && npm --prefix ../web ci --ignore-scripts
       - run: npm run package
@@ -39,9 +39,9 @@ jobs:
     runs-on: ubuntu-latest
     permissions: { contents: read, packages: write }
     steps:
-      - uses: actions/checkout@v4
-      - uses: docker/login-action@v3
+      - uses: actions/checkout@v6
+      - uses: docker/login-action@v4
         with: { registry: ghcr.io, username: "${{ github.actor }}", password: "${{ github.token }}" }
       - run: echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}" >> "$GITHUB_ENV" # Image names are lowercase.
-      - uses: docker/build-push-action@v6
+      - uses: docker/build-push-action@v7
         with: { push: true, tags: "${{ env.IMAGE }}:latest,${{ env.IMAGE }}:${{ github.ref_name }}" }
