@@ -63,7 +63,9 @@ async function findPython(memory: string): Promise<string | undefined> {
 
 /** Returns the path of a Python, or undefined if it's too old or can't be run. */
 async function newEnough(python: string): Promise<string | undefined> {
-  const answer = await promisify(execFile)(python, ["-c", PRINT_IF_NEW_ENOUGH]).catch(() => undefined);
+  // On Windows, Python would print `C:\Users\Jörg` in a legacy code page. `-I` keeps the environment from choosing one.
+  const args = ["-I", "-X", "utf8", "-c", PRINT_IF_NEW_ENOUGH];
+  const answer = await promisify(execFile)(python, args).catch(() => undefined);
   return answer?.stdout.trim() || undefined;
 }
 
