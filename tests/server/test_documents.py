@@ -130,7 +130,8 @@ def test_new_documents_are_modules_of_their_own(editor: Editor, tmp_path: Path) 
     first, second = editor.open("untitled:Untitled-1", MAP + SPLAT), editor.open("untitled:Untitled-2", LIST + SPLAT)
     assert (first.codes, second.codes) == (["map-splat"], [])
     (tmp_path / "variables.tf").write_text(MAP, "utf-8")
-    assert editor.open(f"untitled:{tmp_path}/use.tf", SPLAT).codes == ["map-splat"], "it knows where it will be saved"
+    uri = (tmp_path / "use.tf").as_uri().replace("file://", "untitled:")
+    assert editor.open(uri, SPLAT).codes == ["map-splat"], "it knows where it will be saved"
 
 
 PIECES = [*'*{}"#\n\r😀\u2028', "\r\n", "e\u0301", "[*]", "var.m.*.a", "x = ", SPLAT, LIST]
@@ -143,8 +144,8 @@ EDITS = st.lists(
 
 
 @pytest.fixture(scope="module")
-def editors() -> dict[str, Editor]:
-    return {encoding: Editor(Path("/nowhere"), encoding) for encoding in CODECS}
+def editors(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Editor]:
+    return {encoding: Editor(tmp_path_factory.mktemp(encoding), encoding) for encoding in CODECS}
 
 
 @given(st.sampled_from(list(CODECS)), EDITS)

@@ -79,6 +79,6 @@ def test_mistakes_are_shown_in_one_message(tmp_path: Path) -> None:
     editor.open("main.tf", SPLAT)
     editor.settings = {"exclude": 1, "something": None}
     editor.tell("workspace/didChangeConfiguration", {"settings": None})
-    assert editor.messages == [f"splat-ls: {tmp_path}/.splat-ls.toml:1: Unknown setting `[x] (command:y)`."]
+    assert editor.messages == [f"splat-ls: {tmp_path / '.splat-ls.toml'}:1: Unknown setting `[x] (command:y)`."]
     editor = Editor(tmp_path, settings={"exclude": 1, "something": 2})
     assert editor.messages == ["splat-ls: `exclude` must be a list of globs. Unknown setting `something`."]
