@@ -10,6 +10,7 @@ from pathlib import PurePath
 from splat_ls.cli.linter import CODES, Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.targets import module_files, named_modules
+from splat_ls.cli.var_files import warn_if_nothing_is_set
 from splat_ls.module.file_names import module_folder
 from splat_ls.workspace.call_graph import CallerIndex
 from splat_ls.workspace.git import repository_root
@@ -31,11 +32,14 @@ def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str],
     """
     settings = linter.workspace.all_settings
     if options.var_files:
-        modules = set(map(module_folder, files))
-        index = _caller_index(linter, _outermost(modules))
-        uncalled = {module for module in modules if modules.isdisjoint(index.callers([module]))}
+        modules = {module_folder(path): path for path in files}  # With one file of each.
+        index = _caller_index(linter, _outermost(set(modules)))
+        uncalled = {module for module in modules if modules.keys().isdisjoint(index.callers([module]))}
         root_modules = frozenset(named_modules(paths, options) | uncalled)
         settings.override(replace(settings.overrides, root_modules=root_modules))
+        if root_files := [path for module, path in modules.items() if module in root_modules]:
+            for var_file in options.var_files:
+                warn_if_nothing_is_set(var_file, map(linter.workspace.module, root_files), linter.problems)
 
 
 def _outermost(folders: set[str]) -> list[str]:

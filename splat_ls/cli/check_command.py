@@ -20,10 +20,11 @@ from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
-from splat_ls.cli.report import Report, echo, without_reported_causes
+from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path, without_reported_causes
 from splat_ls.cli.targets import STDIN, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
+from splat_ls.text.markup import visible
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,12 +92,13 @@ def _apply_baseline(
         if not update and os.path.exists(baseline):
             return new_reports(baseline, reports, linter), None
         if not linter.has_valid_settings(files):
-            return [], f"{baseline} wasn't written, because the settings are invalid."
+            return [], f"{shown_path(baseline)} wasn't written, because the settings are invalid."
         write_baseline(baseline, reports, files, linter)
     except (OSError, ValueError) as error:
         cause = error.strerror if isinstance(error, OSError) else error
-        raise click.BadParameter(f"{baseline}: {cause}.", param_hint="--baseline") from error
-    return [], f"Wrote {counted(len(reports), 'finding')} to {baseline}."
+        message = escape_log_commands(visible(f"{baseline}: {cause}."))
+        raise click.BadParameter(message, param_hint="--baseline") from error
+    return [], f"Wrote {counted(len(reports), 'finding')} to {shown_path(baseline)}."
 
 
 def _formatted(reports: Sequence[Report], problems: Problems, options: CheckOptions) -> Iterable[str]:

@@ -21,8 +21,11 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
         expression = sys.stdin.read()
     given = expression.strip()
     text = given
-    while isinstance(result := _convert_next(Snippet(text, path), form), str):
+    snippet = Snippet(text, path)
+    snippet.problems.print()
+    while isinstance(result := _convert_next(snippet, form), str):
         text = result
+        snippet = Snippet(text, path)
     if text == given:
         click.echo("\n".join(result) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
         return 1

@@ -63,6 +63,7 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
     if isinstance(snippet.context.node, Variable):  # A single word has no value.
         click.echo(f"There's no rule `{subject}`.{did_you_mean(subject, CODES)}", err=True)
         return 1
+    snippet.problems.print()
     findings = check_once(snippet.tree, snippet.module, Settings(), RULES)
     reports = map(_report, findings)
     for line in (*_meaning(snippet), *_result(snippet.context, findings), *_undeclared(snippet), *reports):
@@ -140,6 +141,8 @@ def _failure(context: Context) -> str:
 
 def _undeclared(snippet: Snippet) -> Iterator[str]:
     """Yields a warning for each address that the module doesn't declare."""
+    if snippet.module.sources.index.may_declare_more:
+        return
     addresses = set()
     for node, context in snippet.context.attribute.nodes(Traversal):
         root = node.source

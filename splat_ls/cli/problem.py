@@ -33,6 +33,8 @@ class Problems:
     def __init__(self) -> None:
         self.errors: list[Problem] = []
         self.warnings: list[Problem] = []
+        self.unreadable: list[Problem] = []
+        """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
         self.errors.append(Problem(message, path, line))
@@ -43,10 +45,13 @@ class Problems:
     def extend(self, other: Problems) -> None:
         self.errors += other.errors
         self.warnings += other.warnings
+        self.unreadable += other.unreadable
 
     def by_level(self) -> list[tuple[str, Problem]]:
         """Returns each distinct problem with its level, warnings first."""
-        warnings = [("warning", problem) for problem in dict.fromkeys(self.warnings)]
+        named = {(problem.path, problem.line) for problem in self.errors + self.warnings}
+        unreadable = [problem for problem in self.unreadable if (problem.path, problem.line) not in named]
+        warnings = [("warning", problem) for problem in dict.fromkeys(self.warnings + unreadable)]
         errors = [("error", problem) for problem in dict.fromkeys(self.errors)]
         return warnings + errors
 

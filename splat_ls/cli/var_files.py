@@ -1,4 +1,4 @@
-"""Finds the names in the setting `var-files` that have no effect."""
+"""Finds the var files that have no effect."""
 
 from __future__ import annotations
 
@@ -7,7 +7,10 @@ from collections.abc import Iterable
 from pathlib import PurePath
 
 from splat_ls.cli.linter import Linter
+from splat_ls.cli.problem import Problems
+from splat_ls.module.declaration import tfvars_address
 from splat_ls.module.file_names import module_folder
+from splat_ls.module.module import Module
 
 
 def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str]) -> None:
@@ -23,6 +26,17 @@ def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Itera
         for name in settings.var_files:
             if not any(os.path.lexists(os.path.join(module, name)) for module in modules):
                 linter.problems.warn(f"`var-files` lists `{name}`, but no checked module has that file", settings_file)
+
+
+def warn_if_nothing_is_set(var_file: str, modules: Iterable[Module], problems: Problems) -> None:
+    """Warns of a `--var-file` that sets no variable of any of the modules that it applies to."""
+    for module in modules:
+        index = module.sources.index
+        variables = [address for address in index.addresses if address.startswith("var.")]
+        values = [value for variable in variables for value in index.written(tfvars_address(variable))]
+        if index.may_declare_more or any(value.path == var_file for value in values):
+            return
+    problems.warn("This file sets no declared variable", var_file)
 
 
 def _modules_by_settings_file(linter: Linter, files: Iterable[str]) -> dict[str, list[str]]:

@@ -32,7 +32,7 @@ class Tool(Enum):
 
 def is_module_file(path: str) -> bool:
     """Returns whether a file is a configuration file, which makes its folder a module."""
-    return path.endswith((*_TF, *_TOFU)) and not os.path.basename(path).startswith(".")
+    return path.endswith((*_TF, *_TOFU)) and not _is_hidden(path)
 
 
 def is_tfvars(path: str) -> bool:
@@ -55,7 +55,11 @@ def is_declaring(path: str) -> bool:
 
 
 def is_test(path: str) -> bool:
-    return path.endswith(_TESTS)
+    return path.endswith(_TESTS) and not _is_hidden(path)
+
+
+def _is_hidden(path: str) -> bool:
+    return os.path.basename(path).startswith(".")
 
 
 def is_linted(path: str) -> bool:

@@ -6,6 +6,7 @@ import operator
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
+from splat_ls.module.data_tree import may_declare_more
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.tree import Tree
@@ -28,7 +29,11 @@ class Interface:
         return hash(tuple(self.trees))
 
     def _has_same_code(self, new: Tree, old: Tree) -> bool:
-        return new is old or self._are_same_blocks(_top_blocks(new), _top_blocks(old))
+        if new is old:
+            return True
+        if may_declare_more(new) != may_declare_more(old):
+            return False
+        return self._are_same_blocks(_top_blocks(new), _top_blocks(old))
 
     def _are_same_blocks(self, new: Sequence[Block], old: Sequence[Block]) -> bool:
         return len(new) == len(old) and all(map(self._is_same_block, new, old))
@@ -37,6 +42,8 @@ class Interface:
         if new is old:
             return True
         if new.type != old.type or new.labels != old.labels or len(new.attributes) != len(old.attributes):
+            return False
+        if new.is_broken != old.is_broken:
             return False
         for (_, new_attribute), (_, old_attribute) in zip(new.attributes, old.attributes, strict=True):
             if not self.is_same_attribute(new_attribute, old_attribute):

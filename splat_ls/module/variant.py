@@ -53,11 +53,14 @@ class Variant:
             return variable_value(variable)
         if self.test_file:
             return overridden_value(variable)  # A test can set any variable.
+        if variable.is_broken:
+            return overridden_value(variable)  # A `type` or `validation` may be missing.
         if self.call and variable.address in self.call.arguments:
             return given_value(variable, self.call.value_for(variable.address))
         if self.call:
             return default_value(variable)
         in_tfvars = module.declaration(tfvars_address(variable.address))
-        if in_tfvars and (written := in_tfvars.expression("value")):
-            return tfvars_value(variable, written)
-        return default_value(variable)
+        if in_tfvars is None:
+            return default_value(variable)
+        written = in_tfvars.expression("value")
+        return tfvars_value(variable, written) if written else overridden_value(variable)

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from lsprotocol import types
 
 from splat_ls.lint.attribute_checker import Unchecked
+from splat_ls.module.data_tree import ReadError
 from splat_ls.text.document import Document
 from splat_ls.text.markup import visible
 
@@ -44,6 +45,12 @@ class Notices:
         if self._is_new(text):
             self._queue.append(text)
             _log_crash(text, error)
+
+    def add_unreadable(self, path: str, error: ReadError) -> None:
+        """Queues a warning about a file, but only one: an editor may save each half-typed version."""
+        if self._is_new((path, "unreadable")):
+            place = f"{path}:{error.line}" if error.line else path
+            self._queue.append(f"{place}: {error.reason}.")
 
     def add_unchecked(self, path: str, document: Document, attribute: Unchecked) -> None:
         """Queues a warning about an attribute, once for each file and reason: its line changes as the user types."""

@@ -10,6 +10,7 @@ import os
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
+from pathlib import PurePath
 from typing import Final
 
 from splat_ls.module.file_names import local_path
@@ -59,9 +60,16 @@ class Manifests:
     def __init__(self, warn: Callable[[str], None]) -> None:
         self._warn = warn
         self._records: dict[str, Sequence[_Record]] = {}  # By the folder of the root module.
+        self._damaged: set[str] = set()
 
     def clear(self) -> None:
         self._records.clear()
+        self._damaged.clear()
+
+    def is_damaged(self, folder: str) -> bool:
+        """Returns whether a manifest that may list a folder's modules can't be read."""
+        self.installation(folder)
+        return any(PurePath(folder).is_relative_to(root) for root in self._damaged)
 
     def installation(self, folder: str) -> Installation:
         """Returns the modules that were installed for a folder: by `init` there, or in a caller above it."""
@@ -83,6 +91,7 @@ class Manifests:
             records = _read_manifest(root)
             if isinstance(records, Unreadable):
                 self._warn(f"{records}. Installed modules are ignored: delete this file and run `init` again")
+                self._damaged.add(root)
                 records = []
             self._records[root] = records
         return self._records[root]

@@ -250,9 +250,13 @@ def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
 @pytest.mark.parametrize(
     ("name", "content", "reason"),
     [
-        ("terraform.tfvars", "a = 1".encode("utf-16"), ": This is UTF-16. Save it as UTF-8. Its values are ignored"),
-        (".auto.tfvars", b"a = my secret", ":1: Can't parse this value. The file's values may be ignored"),
-        ("terraform.tfvars.json", b"{", ":1: Invalid JSON. The file's values may be ignored"),
+        (
+            "terraform.tfvars",
+            "a = 1".encode("utf-16"),
+            ": This is UTF-16. Save it as UTF-8. The file's values are unknown",
+        ),
+        (".auto.tfvars", b"a = my secret", ":1: Can't parse this value. The file's values are unknown"),
+        ("terraform.tfvars.json", b"{", ":1: Invalid JSON. The file's values are unknown"),
         ("terraform.tfvars.json", b"{}", None),
         ("terraform.tfvars", "\ufeffa = <<E\r\nx\r\nE\r\nb = [\r\n1,\r\n] # c".encode(), None),
     ],

@@ -15,7 +15,6 @@ def crash(*_arguments):
     [
         ("syntax.build.Decimal", "a.tf", OLD + "locals {\n  a = var.builds.7654[*].id\n}", "a.tf:5"),
         ("cli.linter.locate", "c.tf", 'resource "a_b" "c" { for_each = x }\nlocals { a = a_b.c[*].id }', "c.tf:2"),
-        ("cli.linter.tfvars_error", "terraform.tfvars", "a = 1", "terraform.tfvars"),
     ],
 )
 def test_a_crash(splat_ls, monkeypatch, command, out, function, name, text, location):

@@ -45,6 +45,19 @@ def test_a_name_that_no_module_has_is_one_warning(splat_ls, settings_file, argum
     assert (ran.status, ran.err) == (0, warning if warns else "")
 
 
+@pytest.mark.parametrize("command", ["check", "fix", "explain var.on"])
+def test_a_file_that_sets_nothing(splat_ls, command):
+    splat_ls.write({**FILES, "a.tfvars": "onn = true"})
+    assert splat_ls(f"{command} --var-file a.tfvars").err == "warning: a.tfvars: This file sets no declared variable\n"
+
+
+def test_the_hook_checks_the_modules_that_list_a_file(splat_ls):
+    splat_ls.write({"a/main.tf": SWITCH, "a/.splat-ls.toml": "var-files = ['../env/off.json']", **FILES})
+    ran = splat_ls("check --modules env/off.json --format concise")
+    finding, _ = ran.out.splitlines()
+    assert (finding[:10], ran.err) == ("a/main.tf:", "")
+
+
 def test_explain(splat_ls):
     splat_ls.write(FILES)
     assert "true" not in splat_ls("explain var.on").out
@@ -104,7 +117,7 @@ def test_unusual_but_valid_values(splat_ls):
 def test_an_invalid_file_in_the_settings_is_a_warning(splat_ls):
     splat_ls.write({"main.tf": "", "bad": "a = my secret", ".splat-ls.toml": "var-files = ['bad']"})
     ran = splat_ls("check")
-    assert (ran.status, ran.err) == (0, "warning: bad:1: Can't parse this value. The file's values may be ignored\n")
+    assert (ran.status, ran.err) == (0, "warning: bad:1: Can't parse this value. The file's values are unknown\n")
 
 
 def test_explain_warns_of_invalid_settings(splat_ls):

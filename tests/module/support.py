@@ -18,7 +18,8 @@ def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Too
     @cache
     def module_in(folder):
         paths = declaring_files((path for path in texts if posixpath.dirname(path) == folder), tool)
-        return Module.of({path: parse_file(path, texts[path]) for path in paths}, partial(child, folder))
+        trees = {path: parse_file(path, texts[path]) for path in paths}
+        return Module(lambda: trees, partial(child, folder), tool)
 
     def child(folder, call):
         relative = local_path(call.source)

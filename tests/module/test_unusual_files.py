@@ -27,8 +27,6 @@ def test_unfinished_template_in_json():
     "files",
     [
         {"main.tf.json": '{ "variable": { "size": { "default": 2 } } }'},
-        {"main.tf": 'variable "size" { default = 2 }', "terraform.tfvars.json": "[3]"},
-        {"main.tf": 'variable "size" { default = 2 }', "terraform.tfvars.json": "{"},
         {"main.tf": 'variable "size" { default = 2 }\nprovider { version = "1" }'},
         {"variables.tf": 'variable "size" { default = 1 }', "override.tf": 'variable "size" { default = 2 }'},
     ],

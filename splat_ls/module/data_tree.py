@@ -1,0 +1,73 @@
+"""The trees of files that are only read for their declarations: JSON, tfvars, and files that can't be opened."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from splat_ls.syntax.items import Block, Section
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.document import Document
+
+
+class ReadError(NamedTuple):
+    """Why a file or a part of it can't be read. `reason` never quotes the file, which may hold secrets."""
+
+    reason: str
+    line: int | None = None
+    """Counts from 1."""
+
+
+class DataTree(Tree):
+    """It keeps the file's own text, to tell when it changes. So it can't be edited, and its offsets are of no use."""
+
+    def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool) -> None:
+        super().__init__(Document(text))
+        self.is_tfvars = is_tfvars
+        self._read = read
+
+    @cached_property
+    def _content(self) -> Sequence[Block] | ReadError:
+        return self._read()
+
+    @property
+    def error(self) -> ReadError | None:
+        return self._content if isinstance(self._content, ReadError) else None
+
+    @cached_property
+    def sections(self) -> tuple[Section, ...]:
+        if isinstance(self._content, ReadError):
+            return ()
+        return tuple(Section("", block, lookahead=0) for block in self._content)
+
+
+def has_values(tree: Tree) -> bool:
+    """Returns whether a file is read as tfvars, whatever its name."""
+    return isinstance(tree, DataTree) and tree.is_tfvars
+
+
+def is_unreadable(tree: Tree) -> bool:
+    """Returns whether nothing of a file can be read."""
+    return isinstance(tree, DataTree) and tree.error is not None
+
+
+def may_declare_more(tree: Tree) -> bool:
+    """Returns whether a file may have blocks that its tree lacks. An unclosed block can swallow the next ones."""
+    return is_unreadable(tree) or any(section.may_hide_blocks for section in tree.broken_sections)
+
+
+def read_error(tree: Tree) -> ReadError | None:
+    """Returns the first error in the structure of a file. A value that doesn't parse only counts in tfvars."""
+    if isinstance(tree, DataTree):
+        return tree.error
+    if not tree.broken_sections:
+        return None
+    section = tree.broken_sections[0]
+    if section.stray:
+        offset, reason = section.stray[0], "Expected a block"
+    elif section.block and section.block.body.stray:
+        offset, reason = section.block.body.stray[0], "Expected `name = value` or a block"
+    else:
+        offset, reason = section.block.start if section.block else 0, "This block isn't closed"
+    return ReadError(reason, line=tree.document.line_at(tree.start_of[section] + offset) + 1)

@@ -1,0 +1,58 @@
+"""Reads tfvars files in HCL."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from splat_ls.module.data_tree import ReadError
+from splat_ls.module.declaration import VALUES
+from splat_ls.syntax.items import Attribute, Block
+from splat_ls.syntax.lexer import lex
+from splat_ls.syntax.nodes import Traversal, Variable
+from splat_ls.syntax.parser import unexpected_token
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Offset, RelOffset
+
+_HEADER: Final = f"{VALUES} {{\n"
+
+
+def hcl_values(text: str) -> list[Block] | ReadError:
+    """Returns one block with the values of a file, or its first mistake."""
+    block = Tree.of(f"{_HEADER}{text}\n}}\n").sections[0].block
+    assert block is not None
+    for offset, reason in _errors(text, block):
+        return ReadError(reason, line=text.rstrip().count("\n", 0, offset) + 1)
+    return [block]
+
+
+def _errors(text: str, block: Block) -> Iterator[tuple[Offset, str]]:
+    names = set()
+    previous_end = 0
+    for start_in_block, attribute in block.attributes:
+        start = start_in_block - len(_HEADER)
+        yield from _stray_code(text, previous_end, start)
+        if attribute.name in names:
+            yield start, "This variable is already set"
+        for offset, reason in _value_errors(attribute):
+            yield start + offset, reason
+        names.add(attribute.name)
+        previous_end = start + len(attribute.text)
+    yield from _stray_code(text, previous_end, len(text))
+
+
+def _stray_code(text: str, start: Offset, end: Offset) -> Iterator[tuple[Offset, str]]:
+    """Reports code between attributes, such as `size: 2` or a block."""
+    for token in lex(text[start:end]):
+        if token.type != "NEWLINE":
+            yield start + token.start, "Expected `name = value`"
+
+
+def _value_errors(attribute: Attribute) -> Iterator[tuple[RelOffset, str]]:
+    value = attribute.value
+    if value is None:
+        token = unexpected_token(attribute.text, attribute.value_start)
+        yield token.start, "Can't parse this value"
+    source = value.source if isinstance(value, Traversal) else value
+    if isinstance(source, Variable):  # `region = eu-west-1`, `domain = example.com`
+        yield source.start, "References aren't allowed here, and strings need quotes"

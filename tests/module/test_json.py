@@ -1,0 +1,19 @@
+"""JSON as HCL's specification reads it."""
+
+import json
+
+import pytest
+
+from tests.module.support import module_of
+
+
+@pytest.mark.parametrize("text", ["1.20", "${a}", "$${a}", "%{", "a\f\\n\n"])
+def test_the_strings_of_defaults_and_tfvars_are_text(text):
+    variables = json.dumps({"variable": {"a": {"default": text}, "b": {}}})
+    module = module_of({"a.tf.json": variables, "terraform.tfvars.json": json.dumps({"b": text})}).by_default
+    assert (module.value("var.a").data, module.value("var.b").data) == (text, text)
+
+
+def test_keys_can_repeat():
+    module = module_of({"a.tf.json": '{"locals": {"a": 1, "//": "note"}, "locals": {"b": 2}}'})
+    assert module.addresses == {"local.a", "local.b"}
