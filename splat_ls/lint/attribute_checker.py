@@ -69,6 +69,8 @@ def check_guarded(
     try:
         if is_trivial(module, placed):
             return [], None
+        if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:  # The engines still parse it.
+            return [], None
         attribute = AttributeContext.of(module, placed)
         findings = check_attribute(attribute, rules, settings, fixes, within)
         if attribute.inference.is_truncated:
