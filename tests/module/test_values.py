@@ -158,9 +158,10 @@ def test_outputs_of_modules(argument: str, expression: str, type_: str) -> None:
 
 
 def test_outputs_belong_to_the_call() -> None:
-    assert evaluated(CALL, "module.m.ids", child=CHILD).origin == "module.m.ids"
-    assert evaluated(CALL, "module.m.secret", child=CHILD).sensitive is Tristate.YES
-    assert evaluated(CALL, "can(module.m.gone)", child=CHILD).data is False
+    call = CALL.replace("ARGUMENT", "")
+    assert evaluated(call, "module.m.ids", child=CHILD).origin == "module.m.ids"
+    assert evaluated(call, "module.m.secret", child=CHILD).sensitive is Tristate.YES
+    assert evaluated(call, "can(module.m.gone)", child=CHILD).data is False
 
 
 @pytest.mark.parametrize("source", ['"./gone"', '"terraform-aws-modules/vpc/aws"', "var.source", ""])
