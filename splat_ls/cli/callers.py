@@ -39,7 +39,7 @@ def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str],
         settings.override(replace(settings.overrides, root_modules=root_modules))
         if root_files := [path for module, path in modules.items() if module in root_modules]:
             for var_file in options.var_files:
-                warn_if_nothing_is_set(var_file, map(linter.workspace.module, root_files), linter.problems)
+                warn_if_nothing_is_set(var_file.path, map(linter.workspace.module, root_files), linter.problems)
 
 
 def _outermost(folders: set[str]) -> list[str]:

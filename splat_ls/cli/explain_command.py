@@ -32,6 +32,7 @@ from splat_ls.text.markup import visible
 from splat_ls.value.outline import Outline, lay_out
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Nullness, Tristate, Value
+from splat_ls.workspace.files import VarFile
 
 _WIDTH: Final = 90
 _HEIGHT: Final = 100
@@ -48,7 +49,7 @@ _NOT_DECLARED: Final = frozenset({"count", "each", "path", "self", "terraform"})
 """The roots of references that need no declaration."""
 
 
-def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple[str, ...]) -> int:
+def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple[VarFile, ...]) -> int:
     """Prints what a rule or an expression is about and returns the exit status."""
     code = current_code(subject.strip().lower())
     if code in RETIRED_RULES:

@@ -1,5 +1,8 @@
 """`--var-file` and the setting `var-files`."""
 
+import subprocess
+import sys
+
 import pytest
 
 SWITCH = """\
@@ -56,6 +59,19 @@ def test_the_hook_checks_the_modules_that_list_a_file(splat_ls):
     ran = splat_ls("check --modules env/off.json --format concise")
     finding, _ = ran.out.splitlines()
     assert (finding[:10], ran.err) == ("a/main.tf:", "")
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no /dev/stdin")
+@pytest.mark.parametrize("text", ["on = true", '{"on": true}'])
+def test_a_pipe_reaches_every_process(splat_ls, text):
+    splat_ls.write({f"m{number}/main.tf": SWITCH for number in range(100)})
+    command = [sys.executable, "-m", "splat_ls", "check", "--jobs", "2", "--var-file", "/dev/stdin"]
+    ran = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
+    assert (ran.stdout, ran.stderr) == ("No findings in 100 files.\n", "")
+
+
+def test_the_name_of_a_file_stays_on_its_line(splat_ls):
+    assert "\n::error" not in splat_ls("check --var-file 'a\n::error::b'").err
 
 
 def test_explain(splat_ls):
