@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from splat_ls.fixes.fix import Fix, alternative, manual
+from splat_ls.fixes.fix import Fix, alternative, proven
 from splat_ls.fixes.one_element import likely_element, own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one
@@ -20,15 +20,15 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
     items = [context.inside(item) for item in node.items]
     items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
     if unbracketed := without_brackets(items[0], current_syntax(items[0])):
-        yield unbracketed
+        yield proven(unbracketed)
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
             yield from map(alternative, likely_element(splat.context, splat.site.source, splat.each_code))
         return
     fixes = _flat_lists(context, items)
-    if _lists_instances(items):
-        fixes = map(manual, fixes)
+    if not _lists_instances(items):
+        fixes = map(proven, fixes)
     yield from fixes
 
 

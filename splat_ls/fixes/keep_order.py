@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.fix import Fix, for_update, proven
 from splat_ls.fixes.replace import key_and_element_names, replace_node
 from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_position, key_list, shows_order
 from splat_ls.semantic.context import Context
@@ -46,11 +46,11 @@ def list_fixes(context: Context, source: Expression, steps: str, rest: str = "")
         values = f"({values})"  # Otherwise, the trailing index would apply to each element.
     loop = ordered_loop(context, source, steps)
     if loop is None:
-        yield replace_node(context, values + rest)
+        yield proven(replace_node(context, values + rest))
         return
 
-    by_key = replace_node(context, values + rest, remark="sorted by key")
-    in_order = replace_node(context, loop + rest, remark="keeps the order")
+    by_key = proven(replace_node(context, values + rest, remark="sorted by key"))
+    in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)
     if is_used_by_position(context):
         yield from (in_order, by_key)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.fixes.fix import Fix, guess, manual
+from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.instance_keys import is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.intent.switches import has_at_most_one
@@ -25,18 +25,18 @@ def own_element(context: Context, collection: Expression, steps: str) -> Iterato
         if whole_block(context, collection):
             continue  # Instances are picked by their key: `x[each.key].id`.
         if not is_in_same_string(context, iteration.element_code):
-            yield replace_node(context, iteration.element_code + steps)
+            yield proven(replace_node(context, iteration.element_code + steps))
     for key in own_keys(context, collection):
-        yield replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}")
+        yield proven(replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}"))
 
 
 def likely_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
     """Yields the fixes that pick an element on weaker evidence than `own_element`."""
     code = context.placed.text_of(collection)
     if is_nested_block(context, collection):
-        yield replace_node(context, f"{code}[0]{steps}")
+        yield proven(replace_node(context, f"{code}[0]{steps}"))
     for key in likely_keys(context, collection):
-        yield manual(replace_node(context, f"{code}[{key}]{steps}"))
+        yield replace_node(context, f"{code}[{key}]{steps}")
     block = whole_block(context, collection)
     if block and block.repetition is Repetition.FOR_EACH and own_repetition(context, Repetition.FOR_EACH):
         yield guess(replace_node(context, f"{code}[each.key]{steps}"), "if the keys match")
@@ -60,7 +60,7 @@ def one_value_fixes(context: Context) -> Iterator[Fix | None]:
         case Tuple(items=(item,)):
             yield without_brackets(context.inside(item), context.placed.text_of(item))
         case For(braces=False, condition=condition) if condition:
-            yield manual(replace_node(context, f"one({context.text})"))  # The loop searches for one element.
+            yield replace_node(context, f"one({context.text})")  # The loop searches for one element.
     splat = plain_splat(context)
     if splat is None:
         yield from own_element(context, context.expression, steps="")
@@ -69,6 +69,6 @@ def one_value_fixes(context: Context) -> Iterator[Fix | None]:
     if has_at_most_one(splat):
         if context.enclosing_try or context.is_in_string:
             # The null of `one` would skip the fallback, and can't be inserted into a string.
-            yield replace_node(context, f"{splat.source_code}[0]{splat.each_code}")
-        yield replace_node(context, f"one({context.text})")
+            yield proven(replace_node(context, f"{splat.source_code}[0]{splat.each_code}"))
+        yield proven(replace_node(context, f"one({context.text})"))
     yield from likely_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with another `count`

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
 from splat_ls.evaluate.evaluate import apply_steps
-from splat_ls.fixes.fix import Fix, alternative, guess, manual
+from splat_ls.fixes.fix import Fix, alternative, guess, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import element_name, replace_node
 from splat_ls.fixes.splat import index_first
@@ -34,9 +34,9 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     # The name may belong to the element: `disk.name`, `each.key.name`, or `each.value.name` in a `dynamic` block.
     if own and (at == 0 or (at == 1 and own.is_block)):
         innermost, *outer = iterations(context)
-        yield from _from_element(site, [own, innermost], steps)
+        yield from map(proven, _from_element(site, [own, innermost], steps))
         if not site.is_typo:
-            yield from map(manual, _from_element(site, outer, steps))
+            yield from _from_element(site, outer, steps)
 
     if skipped := skipped_key(site):
         yield from own_element(context, skipped.collection, skipped.steps)
@@ -46,11 +46,11 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         step = f".{name}" if isinstance(site.step, AttributeStep) else f'["{name}"]'
         fix = replace_node(context, step, site.step)
         if site.is_typo and not is_other_short_word(site.failure.actual, site.name):
-            yield fix
+            yield proven(fix)
         else:
-            yield manual(fix)  # `members` may be something else than `member`, and `gid` than `uid`.
+            yield fix  # `members` may be something else than `member`, and `gid` than `uid`.
     elif site.iterator:
-        yield replace_node(context, f"{site.iterator}.value{steps}")  # The element's type is unknown.
+        yield proven(replace_node(context, f"{site.iterator}.value{steps}"))  # The element's type is unknown.
 
 
 def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:
@@ -73,20 +73,18 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     every = f"{code}[*]{steps}"
     if site.splat:
         if is_nested_block(context, collection):
-            yield replace_node(context, f"{code}[0]{steps}")  # `x[*].root_block_device.volume_id`
-        yield replace_node(context, every)
-        yield replace_node(context, f"flatten({every})")
+            yield proven(replace_node(context, f"{code}[0]{steps}"))  # `x[*].root_block_device.volume_id`
+        yield proven(replace_node(context, every))
+        yield proven(replace_node(context, f"flatten({every})"))
     else:
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         for_all = replace_node(context, every)
-        if _counts_inner_list(site):
-            for_all = manual(for_all)
-        yield for_all
+        yield for_all if _counts_inner_list(site) else proven(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:
-            yield replace_node(context, f"{code}[0]{steps}")
+            yield proven(replace_node(context, f"{code}[0]{steps}"))
         if Kind.SET in site.failure.actual.type.kinds:
             yield replace_node(context, f"one({every})")  # A set has no first element.
     yield first_element(context, collection, steps)
@@ -120,14 +118,14 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         is_converted = isinstance(definition(context.module, collection), Call)
         has_several = is_converted and site.failure.actual.length != 1
         if is_first and not has_several:
-            yield replace_node(context, f"one({code}{for_all})")
-        yield manual(replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}"))
+            yield proven(replace_node(context, f"one({code}{for_all})"))
+        yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
     elif is_first and not site.splat.site.outer:
         if has_at_most_one(site.splat):
-            yield manual(index_first(site.splat, at))  # In `switch[*].zones[0]`, the index means the instance.
+            yield index_first(site.splat, at)  # In `switch[*].zones[0]`, the index means the instance.
         name = element_name(context)
         path = site.splat.steps_code(site.splat.site.marker + 1, at)
-        yield manual(replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]"))
+        yield replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]")
     yield guess(replace_node(context, code + for_all), "all elements")
 
 
@@ -140,9 +138,9 @@ def splat_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     before = splat.steps_code(splat.site.marker + 1, at)
     after = splat.steps_code(at + 1)
     if splat.always_wraps:
-        yield replace_node(site.context, source + before + after)  # `aws_vpc.main[*].id[0]`
+        yield proven(replace_node(site.context, source + before + after))  # `aws_vpc.main[*].id[0]`
     if splat.role is Role.LIST and Kind.SET not in splat.source_value.type.kinds:
-        yield index_first(splat, at)
-    yield replace_node(site.context, f"({source}[*]{before}){splat.steps_code(at)}")
+        yield proven(index_first(splat, at))
+    yield proven(replace_node(site.context, f"({source}[*]{before}){splat.steps_code(at)}"))
     if has_at_most_one(splat):
         yield replace_node(site.context, f"one({source}[*]{before}{after})")

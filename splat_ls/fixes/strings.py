@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from splat_ls.fixes.fix import Fix, guess, manual
+from splat_ls.fixes.fix import Fix, for_update, guess
 from splat_ls.fixes.replace import replace_node, with_replaced
 from splat_ls.intent.switches import has_at_most_one
 from splat_ls.semantic.context import Context
@@ -21,25 +21,25 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
     if isinstance(template, Template) and not template.heredoc and parent.is_alone_in_brackets:
         # `["${x[*].ip}/32"]` means several strings. Joining them would give one broken address.
         if strings := _string_for_each_element(parent, template, {context.span(): code}):
-            yield replace_node(parent.outer.parent, strings)
+            yield for_update(replace_node(parent.outer.parent, strings))
         return
     if isinstance(template, Template) and isinstance(parent.consumer, Tuple):
         # `["10.0.0.0/8", "${x[*].ip}/32"]`
         strings = _string_for_each_element(parent, template, {context.span(): code})
         if strings and _is_part_of_word(context):
             brackets = parent.outer.parent
-            yield manual(replace_node(brackets, f"flatten({with_replaced(brackets, {parent.span(): strings})})"))
+            yield replace_node(brackets, f"flatten({with_replaced(brackets, {parent.span(): strings})})")
     joined = replace_node(context, f'join(", ", {code})')
     if _is_part_of_word(context) or isinstance(parent.consumer, Tuple):
         yield guess(joined, "one string for all")
     elif context.source_text[context.outer.node.start - 1] in ":-_":
-        yield manual(joined)  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
+        yield joined  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
     elif context.enclosing_loops and not reads_loop(template, context.enclosing_loops[-1]):
-        yield manual(joined)  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
+        yield joined  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
     elif _stands_for_one_value(context) or _is_quoted(context):
-        yield manual(joined)
-    else:
         yield joined
+    else:
+        yield for_update(joined)
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
 
 

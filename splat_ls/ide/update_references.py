@@ -94,11 +94,16 @@ def _is_about(finding: Finding, address: str) -> bool:
 
 
 def _repair(finding: Finding) -> Fix | None:
-    """Returns a finding's best fix. Since `count` was just replaced, one that keeps the order is better still."""
+    """Returns the fix that updates a reference, None if the author has to choose."""
     for fix in finding.fixes[:2]:
-        if fix.keeps_order and fix.applicability is Applicability.UNSAFE:
-            return fix
-    return finding.best_fix
+        if fix.keeps_order and fix.applicability is Applicability.UPDATE:
+            return fix  # Since `count` was just replaced, that's better than `values`.
+    if finding.best_fix or not finding.fixes:
+        return finding.best_fix
+    if any(fix.applicability is Applicability.ALTERNATIVE for fix in finding.fixes):
+        return None
+    first = finding.fixes[0]
+    return first if first.applicability is Applicability.UPDATE else None
 
 
 def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[Finding]) -> Iterator[Fix | None]:

@@ -75,7 +75,7 @@ def test_one_cause(repair, code):
     text = f"{MODULE}{code}\n"
     ((line, finding),) = findings_of({"main.tf": text})
     assert text.split("\n")[line].endswith("# here")
-    fixed = apply_edits(text, finding.best_fix.edits)
+    fixed = apply_edits(text, finding.fixes[0].edits)
     assert repair in fixed
     assert findings_of({"main.tf": fixed}) == []
 

@@ -47,9 +47,6 @@ def disks(for_each, line):
     ("code", "advice"),
     [
         (local('aws_subnet.a[*].id + var.names + ["x"]'), 'concat(aws_subnet.a[*].id, var.names, ["x"])'),
-        (local("values(aws_subnet.a)[*].id"), "aws_subnet.a"),
-        (local('["${var.hosts[*].name}/32"]'), 'formatlist("%s/32", var.hosts[*].name)'),
-        (local('var.hosts["*"].name'), "var.hosts[*].name"),
         (local('join(",", [var.names, var.any])'), "flatten([var.names, var.any])"),
         (
             local("aws_eks_cluster.main.certificate_authority.data"),
@@ -57,17 +54,10 @@ def disks(for_each, line):
         ),
         (local("var.on ? aws_subnet.b[0].id : aws_eip.off[*].id"), "aws_eip.off[0].id"),
         (local("[for name in var.names : aws_vpc.named.id]"), "aws_vpc.named[name].id"),
-        (local("[for i in range(2) : aws_vpc.named[i].id]"), "aws_vpc.named[var.names[i]].id"),
-        (local('aws_vpc.named[index(var.names, "a")].id'), 'aws_vpc.named[var.names[index(var.names, "a")]].id'),
-        (local('[for name in var.names : "${name} of ${var.names}"]'), 'join(", ", var.names)'),
         (local("data.aws_route_table.main.routes.cidr_block"), "data.aws_route_table.main.routes[*].cidr_block"),
         (local("aws_vpc.named[*].id"), "values(aws_vpc.named)[*].id"),
-        (local("element(aws_vpc.named, 0)"), "[for k in var.names : aws_vpc.named[k]]"),
-        (instance("count = aws_subnet.a[*].id"), "length(aws_subnet.a[*].id)"),
         (instance("count = 3", 'ami = "in ${aws_subnet.b[*].id}"'), "aws_subnet.b[count.index].id"),
         (instance("count = length(var.hosts)", "ami = var.hosts.name"), "var.hosts[count.index].name"),
-        (instance("for_each = var.sites", "security_groups = each.value.group"), "each.value.group[*]"),
-        (instance("for_each = var.sites", "security_groups = each.value.name"), "[each.value.name]"),
         (instance("for_each = var.sites", "ami = other_thing.site[*].id[each.key]"), "other_thing.site[each.key].id"),
         (
             instance("for_each = { for k, v in var.sites : k => v if var.on }", "ami = aws_vpc.site.id"),
@@ -80,8 +70,6 @@ def disks(for_each, line):
         (local("upper(data.other_thing.off.name)"), "data.other_thing.off[0].name"),
         (local('join(",", var.names + var.names)'), "concat(var.names, var.names)"),
         (local('join(",", var.any + var.any)'), "concat(var.any, var.any)"),
-        (local("aws_vpc.named.id") + "locals { a = local.value[0] }", "[for k in var.names : aws_vpc.named[k].id]"),
-        (local("aws_vpc.site.id") + 'locals { a = local.value["a"] }', "{ for k, o in aws_vpc.site : k => o.id }"),
         (local("length(var.hosts.name)"), "var.hosts[*].name"),
         (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),
         (
@@ -134,6 +122,18 @@ def test_applied(code, advice):
         (local("element(aws_vpc.site[*].id, 0)"), "values(aws_vpc.site)[*].id"),
         (local("toset(aws_subnet.a[*].id)[0]"), "tolist(toset(aws_subnet.a[*].id))[0]"),
         (local("toset(var.names)[1]"), "tolist(toset(var.names))[1]"),
+        (local("values(aws_subnet.a)[*].id"), "aws_subnet.a"),
+        (local('["${var.hosts[*].name}/32"]'), 'formatlist("%s/32", var.hosts[*].name)'),
+        (local('var.hosts["*"].name'), "var.hosts[*].name"),
+        (local("[for i in range(2) : aws_vpc.named[i].id]"), "aws_vpc.named[var.names[i]].id"),
+        (local('aws_vpc.named[index(var.names, "a")].id'), 'aws_vpc.named[var.names[index(var.names, "a")]].id'),
+        (local('[for name in var.names : "${name} of ${var.names}"]'), 'join(", ", var.names)'),
+        (local("element(aws_vpc.named, 0)"), "[for k in var.names : aws_vpc.named[k]]"),
+        (instance("count = aws_subnet.a[*].id"), "length(aws_subnet.a[*].id)"),
+        (instance("for_each = var.sites", "security_groups = each.value.group"), "each.value.group[*]"),
+        (instance("for_each = var.sites", "security_groups = each.value.name"), "[each.value.name]"),
+        (local("aws_vpc.named.id") + "locals { a = local.value[0] }", "[for k in var.names : aws_vpc.named[k].id]"),
+        (local("aws_vpc.site.id") + 'locals { a = local.value["a"] }', "{ for k, o in aws_vpc.site : k => o.id }"),
     ],
 )
 def test_left_to_the_author(code, advice):
@@ -169,20 +169,20 @@ def test_all_elements_or_its_own():
 
 
 @pytest.mark.parametrize(
-    ("row", "key", "is_applied"),
+    ("row", "key"),
     [
-        ("host = host.name, name = name", '"${o.host}/${o.name}"', False),
-        ("host = host.name, key = name", "o.key", True),
-        ('host = host.name, name = "${host.name}-${name}"', "o.name", True),
-        ("host = host.name", None, False),
-        ("name = name", None, False),
+        ("host = host.name, name = name", '"${o.host}/${o.name}"'),
+        ("host = host.name, key = name", "o.key"),
+        ('host = host.name, name = "${host.name}-${name}"', "o.name"),
+        ("host = host.name", None),
+        ("name = name", None),
     ],
 )
-def test_key_for_the_rows_of_nested_loops(row, key, is_applied):
+def test_key_for_the_rows_of_nested_loops(row, key):
     rows = local(f"flatten([for host in var.hosts : [for name in var.names : {{ {row} }}]])")
     finding = only_finding(rows + instance("for_each = local.value"))
     assert finding.replacement == (key and f"{{ for o in local.value : {key} => o }}")
-    assert bool(finding.best_fix) is is_applied
+    assert finding.best_fix is None
 
 
 def test_a_string_with_another_mistake_waits_for_that_fix():

@@ -1,6 +1,7 @@
 """Modules that `terraform plan` refuses. Comments say what's found and what helps:
 
 - `# becomes CODE`: what `fix --unsafe` makes of the value. If there's nothing else, the module plans afterwards.
+- `# advised CODE`: the same, for a fix that only the author applies.
 - `# reported`: the author has to decide.
 - `# silent: REASON`: nothing is reported, though the code fails.
 """
@@ -22,7 +23,7 @@ from tests.support.terraform import failing_plans, write
 MODULES = {f"module-{i}": module for i, module in enumerate(read_modules(Path(__file__).parent / "failing"))}
 """The modules by the names of the folders that they're written to."""
 
-MARK = re.compile(r" # (becomes .+|reported|silent: .+)$")
+MARK = re.compile(r" # (becomes .+|advised .+|reported|silent: .+)$")
 
 
 def run(*arguments):
@@ -39,6 +40,35 @@ def marks_of(module):
     }
 
 
+def follow_advice(module, folder):
+    """Applies the first fix of the lines that are marked as `advised`, once `fix --unsafe` has left them."""
+    marks = marks_of(module)
+    done = []  # Two findings may have the same fix.
+    for row in reversed(json.loads(run("check", "--format", "json", str(folder)))):
+        file = Path(row["filename"])
+        place = module.place(file.relative_to(folder).as_posix(), row["location"]["row"])
+        if row["fix"] and marks.get(place, "").startswith("advised") and (place, row["fix"]["edits"]) not in done:
+            done.append((place, row["fix"]["edits"]))
+            lines = file.read_text("utf-8").split("\n")
+            for edit in reversed(row["fix"]["edits"]):
+                start, end = edit["location"], edit["end_location"]
+                line = lines[start["row"] - 1]
+                lines[start["row"] - 1] = line[: start["column"] - 1] + edit["content"] + line[end["column"] - 1 :]
+            file.write_text("\n".join(lines), "utf-8")
+
+
+def changes(module, folder, texts, mark):
+    """Returns a mark with the new value for each line that's no longer as in `texts`, by place."""
+    found = {}
+    for path, text in texts.items():
+        fixed = (folder / path).read_text("utf-8")
+        for number, (before, after) in enumerate(zip(text.split("\n"), fixed.split("\n"), strict=True), 1):
+            if before != after:
+                value = MARK.sub("", after).partition("=")[2].strip()
+                found[module.place(path, number)] = f"{mark} {value}"
+    return found
+
+
 def check_and_fix(module, folder):
     """Returns the mark that each line with a finding or a fix should have, by place."""
     write(folder, module.texts)
@@ -47,13 +77,10 @@ def check_and_fix(module, folder):
         path = Path(row["filename"]).relative_to(folder).as_posix()
         found[module.place(path, row["location"]["row"])] = "reported"
     run("fix", "--unsafe", str(folder))
-    for path, text in module.texts.items():
-        fixed = (folder / path).read_text("utf-8")
-        for number, (before, after) in enumerate(zip(text.split("\n"), fixed.split("\n"), strict=True), 1):
-            if before != after:
-                value = MARK.sub("", after).partition("=")[2].strip()
-                found[module.place(path, number)] = f"becomes {value}"
-    return found
+    found |= changes(module, folder, module.texts, "becomes")
+    fixed = {path: (folder / path).read_text("utf-8") for path in module.texts}
+    follow_advice(module, folder)
+    return found | changes(module, folder, fixed, "advised")
 
 
 @pytest.mark.parametrize("module", MODULES.values(), ids=str)
@@ -73,9 +100,11 @@ def test_plans(tmp_path):
     assert set(names) - failing_plans(tmp_path / "written", names).keys() == set()
 
     run("fix", "--unsafe", str(tmp_path / "fixed"))
+    for name in names:
+        follow_advice(MODULES[name], tmp_path / "fixed" / name)
     still_failing = {str(MODULES[name]) for name in failing_plans(tmp_path / "fixed", names)}
     assert still_failing == {
         str(MODULES[name])
         for name in names
-        if not all(mark.startswith("becomes") for mark in marks_of(MODULES[name]).values())
+        if not all(mark.startswith(("becomes", "advised")) for mark in marks_of(MODULES[name]).values())
     }

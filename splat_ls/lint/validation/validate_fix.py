@@ -129,7 +129,8 @@ class _Validator:
             if verdict is _Verdict.FAILS:
                 return None
             verdicts.add(verdict)
-        if fix.applicability is Applicability.UNSAFE and (verdicts != {_Verdict.WORKS} or may_do_harm(trial)):
+        is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
+        if is_automatic and (verdicts != {_Verdict.WORKS} or may_do_harm(trial)):
             return manual(fix)
         return fix
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.fix import Fix, proven
 from splat_ls.fixes.replace import replace_node
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.rule import Rule, type_violation
@@ -135,7 +135,7 @@ class FirstElement(Rule):
     severity = Severity.ERROR
 
     def explain(self, site):
-        return type_violation(site, [replace_node(site.context, site.context.text.replace("[*]", "[0]"))])
+        return type_violation(site, [proven(replace_node(site.context, site.context.text.replace("[*]", "[0]")))])
 
 
 @pytest.mark.parametrize(("count", "is_applied"), [("1", True), ("var.on ? 0 : 1", True), ("2", False)])

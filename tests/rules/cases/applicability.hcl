@@ -1,13 +1,13 @@
 ### `can` and `try`
 locals { a = can(terraform_data.named[0]) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it has no `[0]`
-#> unsafe: Use `terraform_data.named[var.names[0]]`
+#> update: Use `terraform_data.named[var.names[0]]`
 
 locals { a = try(terraform_data.site[*].id, var.any) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 output "a" { value = try(terraform_data.three.id, []) }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
@@ -23,7 +23,7 @@ locals { a = can(terraform_data.one.id) }
 locals { a = try(terraform_data.site[*], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
@@ -56,7 +56,7 @@ locals { a = provider::lists::zip(terraform_data.three.id) }
 output "a" { value = length(terraform_data.site[*]) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 resource "terraform_data" "this" {
   provisioner "local-exec" { environment = terraform_data.site.id }
@@ -120,7 +120,7 @@ resource "terraform_data" "user" { for_each = var.users }
 resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform_data.off[0].id] }
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.user` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.user)[*].id`
-#> unsafe: Use `[for o in terraform_data.user : o.id]`
+#> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
 #>                                                                     ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
@@ -129,7 +129,7 @@ locals {
   ids   = terraform_data.sorted[*]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.sorted)`
-#> unsafe: Use `[for o in terraform_data.sorted : o]`
+#> update: Use `[for o in terraform_data.sorted : o]`
   count = length(local.ids)
 }
 
@@ -182,12 +182,12 @@ resource "aws_vpc" "site" { for_each = var.sites }
 locals { a = aws_vpc.site[*].added_next_year }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `aws_vpc.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(aws_vpc.site)[*].added_next_year`
-#> unsafe: Use `[for o in aws_vpc.site : o.added_next_year]`
-#> unsafe: Use `{ for k, o in aws_vpc.site : k => o.added_next_year }` (keeps the keys)
+#> update: Use `[for o in aws_vpc.site : o.added_next_year]`
+#> update: Use `{ for k, o in aws_vpc.site : k => o.added_next_year }` (keeps the keys)
 
 locals { a = [upper(var.names), upper(terraform_data.three.id)] }
 #>                  ^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in var.names : upper(o)]`
+#> manual: Use `[for o in var.names : upper(o)]`
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
@@ -201,22 +201,22 @@ output "a" { value = upper(terraform_data.this.input) }
 
 locals { a = element(upper(terraform_data.three[*].id), 0) }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in terraform_data.three : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.three : upper(o.id)]`
 
 output "a" { value = length(terraform_data.sorted[*]) == 1 }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.sorted)`
-#> unsafe: Use `[for o in terraform_data.sorted : o]`
+#> update: Use `[for o in terraform_data.sorted : o]`
 
 locals { ids = terraform_data.sorted.id }
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` uses `for_each`, so it needs a key
-#> unsafe: Use `{ for k, o in terraform_data.sorted : k => o.id }` (keeps the keys)
+#> update: Use `{ for k, o in terraform_data.sorted : k => o.id }` (keeps the keys)
 resource "terraform_data" "this" { for_each = local.ids }
 
 ### In a long list or string, only the item with the fix is checked again
 locals { a = "a ${terraform_data.site.id} ${1} ${2} ${3} ${4} ${5} ${6} ${7} ${8} ${9} ${10}" }
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> update: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 
 ### In code that's never evaluated, no failure rules out a candidate
@@ -224,7 +224,7 @@ resource "terraform_data" "this" {
   count = 0
   input = "ids: ${terraform_data.site.id}"
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> update: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 }
 
@@ -234,7 +234,7 @@ locals {
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `one(terraform_data.maybe[*].id)`
-#> unsafe: Use `[for o in local.id : upper(o)]`
+#> manual: Use `[for o in local.id : upper(o)]`
   size  = length(local.id)
 }
 
@@ -257,7 +257,7 @@ resource "other_thing" "this" { password = var.on ? terraform_data.site[*].id : 
 resource "other_thing" "this" { passwords = terraform_data.site[*].id }
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 locals { a = { id = terraform_data.site[*].id } }
@@ -323,11 +323,11 @@ resource "aws_instance" "this" {
   vpc_security_group_ids = terraform_data.site[*].id
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `[for o in terraform_data.site : o.id]`
   user_data              = join(",", other_thing.keyed[*].id)
 #>                                   ^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(other_thing.keyed)[*].id`
-#> unsafe: Use `[for o in other_thing.keyed : o.id]`
+#> update: Use `[for o in other_thing.keyed : o.id]`
 #> guess: Use `other_thing.keyed[each.key].id` (if the keys match)
 }
 
@@ -352,7 +352,7 @@ locals {
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `one(terraform_data.maybe[*].id)`
-#> unsafe: Use `[for o in local.id : upper(o)]`
+#> manual: Use `[for o in local.id : upper(o)]`
 }
 resource "terraform_data" "this" { input = local.id }
 
@@ -409,8 +409,8 @@ resource "other_thing" "this" {
 locals { a = { ids = terraform_data.site[*].id } }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 ### `try` passes the list to an argument that seems to take one value
 resource "other_thing" "this" { password = try(terraform_data.site[*].id, null) }
@@ -484,7 +484,7 @@ resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `flatten([for team in var.teams : [length(terraform_data.site)]])`
-#> unsafe: Use `[for o in element([for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]`
+#> manual: Use `[for o in element([for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]`
 
 ### `length` would count something else after `flatten`
 locals {
@@ -517,7 +517,7 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^ warning map-splat: `var.pools` is a map, not a list
 #> manual: Use `values(var.pools)[*].disk`
 #> manual: Use `[for o in var.pools : o.disk]`
-#> unsafe: Use `{ for k, o in var.pools : k => o.disk }` (keeps the keys)
+#> update: Use `{ for k, o in var.pools : k => o.disk }` (keeps the keys)
   a     = local.disks[*].sise
 }
 
@@ -536,13 +536,13 @@ resource "terraform_data" "this" {
   for_each = var.on ? terraform_data.site[*].id : null
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 }
 
 ### A fix mustn't rely on a condition that may not hold
 locals { a = var.name != "" ? terraform_data.enabled[0].id : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
-#> unsafe: Use `one(terraform_data.enabled[*].id)`
+#> update: Use `one(terraform_data.enabled[*].id)`
 #> unsafe: Use `terraform_data.enabled.id`
 
 resource "terraform_data" "dark" {
@@ -550,7 +550,7 @@ resource "terraform_data" "dark" {
 }
 locals { a = var.name != "" ? terraform_data.dark[0].id : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.dark` is a single resource, so it takes no index
-#> unsafe: Use `one(terraform_data.dark[*].id)`
+#> update: Use `one(terraform_data.dark[*].id)`
 
 ### The items after the fix don't move it
 locals { a = [try(var.hosts.name, "none"), 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20] }
@@ -578,7 +578,7 @@ output "a" { value = terraform_data.this.output }
 ### `depends_on` takes no shape at all
 resource "aws_eip" "this" { depends_on = [terraform_data.three[*]] }
 #>                                        ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
-#> unsafe: Use `terraform_data.three`
+#> manual: Use `terraform_data.three`
 
 ### `address` is singular, though it ends in an s
 resource "other_thing" "this" { address = terraform_data.site[*].id }
@@ -590,7 +590,7 @@ resource "other_thing" "this" { address = terraform_data.site[*].id }
 ### In a loop, another loop clearly takes all instances, but a map doesn't
 locals { a = [for name in var.names : [for id in terraform_data.site.id : upper(id)]] }
 #>                                               ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 #> unsafe: Use `values(terraform_data.site)[*].id`
 
 resource "aws_instance" "this" {

@@ -9,13 +9,13 @@ output "a" { value = local.nested[0] }
 locals { a = setproduct([terraform_data.site[*].id], var.names) }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 ### After an index, it isn't the splat that's in brackets
 locals { a = [var.hosts.*.nics[0]] }
 #>            ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> unsafe: Use `var.hosts[0].nics`
+#> manual: Use `var.hosts[0].nics`
 
 resource "aws_instance" "this" { security_groups = [terraform_data.site.*.id[0]] }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
@@ -35,7 +35,7 @@ locals { a = [terraform_data.site[*]] }
 #> unsafe: Use `terraform_data.site[*]` (without the brackets)
 #>            ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 resource "aws_instance" "this" {
   count           = var.on ? 1 : 0

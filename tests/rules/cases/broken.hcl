@@ -67,7 +67,7 @@ resource "terraform_data" "few" { count = local.n }
 locals { a = upper(terraform_data.few[*].id) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `[for o in terraform_data.few : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.few : upper(o.id)]`
 
 locals { pool = local.pool.inner }
 resource "terraform_data" "this" {
@@ -81,7 +81,7 @@ locals {
   a = concat(terraform_data.named[*].id, local.b)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
-#> unsafe: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for o in terraform_data.named : o.id]`
   b = try([], local.a)
 }
 
@@ -117,7 +117,7 @@ locals { a = [for module in var.teams[*].users : module[*]] }
 resource "terraform_data" "this" {
   for_each = [for port in [80] : { port = port }]
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, port in [80] : i => { port = port } }`
+#> manual: Use `{ for i, port in [80] : i => { port = port } }`
   input    = upper(terraform_data.site.id)
 #>                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> guess: Use `terraform_data.site[each.key].id` (if the keys match)

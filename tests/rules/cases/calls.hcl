@@ -146,7 +146,7 @@ resource "terraform_data" "this" { count = var.id == "" ? 0 : 1 }
 module "child" { source = "./child" }
 locals { a = upper(module.child.ids) }
 #>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in module.child.ids : upper(o)]`
+#> manual: Use `[for o in module.child.ids : upper(o)]`
 #- child/main.tf.json
 { "output": { "ids": { "value": "${[{ id = 1 }][*].id}" } } }
 
@@ -166,7 +166,7 @@ module "child" {
 }
 locals { a = element(module.child.id.ids, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `try(element(module.child.id.ids, 0), null)`
+#> manual: Use `try(element(module.child.id.ids, 0), null)`
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
@@ -179,7 +179,7 @@ module "child" {
   ids    = terraform_data.site[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 }
 #- child/main.tf
@@ -227,7 +227,7 @@ module "child" {
   ids    = terraform_data.sorted[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.sorted)[*].id`
-#> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+#> update: Use `[for o in terraform_data.sorted : o.id]`
 }
 #- child/main.tf
 variable "ids" { type = list(string) }

@@ -29,7 +29,7 @@ locals { a = contains(terraform_data.site[*], "a") }
 locals {
   ids = [for o in terraform_data.single : o.id]
 #>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error single-value-splat: `terraform_data.single` is a single resource
-#> unsafe: Use `[terraform_data.single.id]`
+#> update: Use `[terraform_data.single.id]`
   a   = one(local.ids)
 }
 
@@ -42,7 +42,7 @@ resource "terraform_data" "this" {
 
 resource "terraform_data" "this" { for_each = distinct(terraform_data.three[*].id) }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }`
 
 locals {
   nested = [terraform_data.three[*].id]
@@ -232,10 +232,10 @@ locals {
   all = terraform_data.sorted[*]
 #>      ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.sorted)`
-#> unsafe: Use `[for o in terraform_data.sorted : o]`
+#> update: Use `[for o in terraform_data.sorted : o]`
   a   = concat(local.all, "a")
 #>                        ^^^ error type-mismatch: `concat` takes lists, not a string
-#> unsafe: Use `["a"]`
+#> update: Use `["a"]`
 }
 
 ### No `...` or `flatten` would help, so each use is reported
@@ -338,6 +338,6 @@ locals {
   a       = upper(local.address)
 #>                ^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> unsafe: Use `[for o in local.address : upper(o)]`
+#> manual: Use `[for o in local.address : upper(o)]`
   b       = lower(local.address)
 }

@@ -1,16 +1,16 @@
 ### A list and a tuple
 locals { a = var.names == [for name in var.names : name] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals a tuple
-#> unsafe: Use `var.names == tolist([for name in var.names : name])`
+#> manual: Use `var.names == tolist([for name in var.names : name])`
 
 variable "items" { type = list(any) }
 locals { a = var.items == ["a"] }
 #>           ^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
-#> unsafe: Use `var.items == tolist(["a"])`
+#> manual: Use `var.items == tolist(["a"])`
 
 locals { a = tolist(var.any) == ["a"] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
-#> unsafe: Use `tolist(var.any) == tolist(["a"])`
+#> manual: Use `tolist(var.any) == tolist(["a"])`
 
 ### Only `+` is taken for one mistake
 locals { a = var.names + ["a"] }
@@ -42,17 +42,17 @@ locals { a = index([for i in [1] : [for j in [1] : j]], "a") }
 ### A source in parentheses
 locals { a = (var.on ? var.hosts : [])[*].name == [] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning list-comparison: A list never equals `[…]`
-#> unsafe: Use `length(var.on ? var.hosts : []) == 0`
+#> manual: Use `length(var.on ? var.hosts : []) == 0`
 
 ### The list can be on either side
 locals { a = "web" == var.hosts[*].name }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
-#> unsafe: Use `contains(var.hosts[*].name, "web")`
+#> manual: Use `contains(var.hosts[*].name, "web")`
 
 ### An empty string stands for no elements
 locals { a = var.hosts[*].name != "" }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
-#> unsafe: Use `length(var.hosts[*].name) != 0`
+#> manual: Use `length(var.hosts[*].name) != 0`
 
 ### An operand that fails doesn't hide the other one
 locals { a = var.names + var.host.prot }

@@ -95,7 +95,7 @@ locals { a = [for pool in var.pools : pool.name] }
 resource "terraform_data" "few" { count = length(var.names) }
 locals { a = terraform_data.few[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.names` is empty
-#> unsafe: Use `try(terraform_data.few[0].id, null)`
+#> manual: Use `try(terraform_data.few[0].id, null)`
 #- terraform.tfvars
 names = []
 
@@ -111,8 +111,8 @@ variable "pick" { default = true }
 resource "terraform_data" "none" { count = 0 }
 locals { a = var.pick ? element(terraform_data.none[*].id, 0) : "" }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pick` is true: `terraform_data.none[*].id` is empty
-#> unsafe: Use `one(terraform_data.none[*].id)`
-#> unsafe: Use `try(element(terraform_data.none[*].id, 0), null)`
+#> manual: Use `one(terraform_data.none[*].id)`
+#> manual: Use `try(element(terraform_data.none[*].id, 0), null)`
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
@@ -144,19 +144,19 @@ locals { a = [terraform_data.few[0].id] }
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = element(terraform_data.few[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `try(element(terraform_data.few[*].id, 0), null)`
+#> manual: Use `try(element(terraform_data.few[*].id, 0), null)`
 
 locals { a = element(terraform_data.off[*].id, 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `try(element(terraform_data.off[*].id, 1), null)`
+#> manual: Use `try(element(terraform_data.off[*].id, 1), null)`
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one([for o in terraform_data.off : format("id-%s", o.id)])`
+#> manual: Use `one([for o in terraform_data.off : format("id-%s", o.id)])`
 
 locals { a = { label = "${var.name}-${terraform_data.off[0].id}" } }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])`
+#> manual: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])`
 
 locals { a = "%{if true}${terraform_data.off[0].id}%{endif}" }
 #>                        ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
@@ -179,7 +179,7 @@ module "child" {
 }
 locals { a = [[module.child.id], join(",", [module.child.id])] }
 #>                                          ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `module.child.id` is null
-#> unsafe: Use `module.child.id[*]`
+#> manual: Use `module.child.id[*]`
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
@@ -219,7 +219,7 @@ variable "n" {
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
-#> unsafe: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = 0
 
@@ -231,7 +231,7 @@ variable "n" {
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
-#> unsafe: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = null
 
@@ -276,7 +276,7 @@ locals {
   ids = terraform_data.off[*].id
   a   = element(local.ids, 0)
 #>              ^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `try(element(local.ids, 0), null)`
+#> manual: Use `try(element(local.ids, 0), null)`
 }
 
 ### A null that a splat takes from a default is no placeholder
@@ -325,7 +325,7 @@ locals { b = var.null_list[*].name }
 variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
 locals { a = var.pools[*].taints.*.key[*] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
-#> unsafe: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
+#> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
 
 variable "pools" { type = list(object({ gpu = optional(object({ taints = optional(list(string)) })) })) }
@@ -335,14 +335,14 @@ locals { a = var.pools[*].gpu[*].taints[*] }
 ### A string that's only built if the instance exists
 locals { a = "${terraform_data.off[0].id}:${var.host.port}" }
 #>              ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])`
+#> manual: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])`
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = "id-${terraform_data.dark.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])`
+#> manual: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])`
 
 ### No loop builds the string for several instances, in a heredoc, or among other elements
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
@@ -375,4 +375,4 @@ locals { n = var.off ? 1 : try(0, local.n) }
 resource "terraform_data" "this" { count = local.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)`

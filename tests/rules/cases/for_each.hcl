@@ -1,12 +1,12 @@
 ### Keys from an attribute
 resource "terraform_data" "this" { for_each = [{ id = terraform_data.single.id, zone = "a" }] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for o in [{ id = terraform_data.single.id, zone = "a" }] : o.zone => o }`
+#> manual: Use `{ for o in [{ id = terraform_data.single.id, zone = "a" }] : o.zone => o }`
 
 resource "terraform_data" "this" {
   for_each = flatten([for t in var.teams : [for u in t.users : { key = "${t.name}/${u}", team = t.name, user = u }]])
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for o in …for u in t.users : { key = "${t.name}/${u}", team = t.name, user = u }]]) : o.key => o }`
+#> manual: Use `{ for o in …for u in t.users : { key = "${t.name}/${u}", team = t.name, user = u }]]) : o.key => o }`
 }
 
 resource "terraform_data" "this" {
@@ -45,7 +45,7 @@ provider "aws" {
   alias    = "by_port"
   for_each = var.ports
 #>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, o in var.ports : i => o }`
+#> manual: Use `{ for i, o in var.ports : i => o }`
 }
 
 resource "terraform_data" "this" { for_each = [terraform_data.site["80"].id] }
@@ -58,7 +58,7 @@ resource "terraform_data" "this" { for_each = toset(var.ports) }
 
 resource "terraform_data" "this" { for_each = reverse(terraform_data.three[*].id) }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, o in reverse(terraform_data.three[*].id) : i => o }`
+#> manual: Use `{ for i, o in reverse(terraform_data.three[*].id) : i => o }`
 
 resource "terraform_data" "this" { for_each = [for i, site in values(terraform_data.site) : site.id] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
@@ -79,11 +79,11 @@ resource "terraform_data" "this" { for_each = [var.on ? sensitive({ name = "a" }
 resource "terraform_data" "other" {}
 resource "terraform_data" "this" { for_each = [resource.terraform_data.single.id, terraform_data.other.id] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ single = resource.terraform_data.single.id, other = terraform_data.other.id }`
+#> manual: Use `{ single = resource.terraform_data.single.id, other = terraform_data.other.id }`
 
 resource "terraform_data" "this" { for_each = [terraform_data.sorted["eu"].id, terraform_data.sorted["us"].id] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ eu = terraform_data.sorted["eu"].id, us = terraform_data.sorted["us"].id }`
+#> manual: Use `{ eu = terraform_data.sorted["eu"].id, us = terraform_data.sorted["us"].id }`
 
 ### An item has no name
 resource "terraform_data" "this" { for_each = [one(terraform_data.one).id, terraform_data.single.id] }
@@ -92,14 +92,14 @@ resource "terraform_data" "this" { for_each = [one(terraform_data.one).id, terra
 ### The loop keeps its filter, and its variable isn't captured
 resource "terraform_data" "this" { for_each = [for i in terraform_data.three : i.id if var.on] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for o, i in terraform_data.three : o => i.id if var.on }`
+#> manual: Use `{ for o, i in terraform_data.three : o => i.id if var.on }`
 
 ### The steps after a legacy splat stay
 resource "terraform_data" "this" { for_each = terraform_data.three.*.id[*] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
 #> safe: Use `(terraform_data.three[*].id)[*]`
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for i, o in terraform_data.three.*.id[*] : i => o }`
+#> manual: Use `{ for i, o in terraform_data.three.*.id[*] : i => o }`
 
 ### The number of elements may only be known after apply
 resource "terraform_data" "this" { for_each = var.on ? compact(terraform_data.three[*].id) : [] }
@@ -109,7 +109,7 @@ resource "terraform_data" "this" { for_each = var.on ? compact(terraform_data.th
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }`
   input    = each.key
 }
 
@@ -185,7 +185,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> unsafe: Use `{ for i, o in terraform_data.three : i => o.id }`
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }`
   provisioner "local-exec" { command = "echo ${each.key}" }
   provisioner "local-exec" {
     when    = create

@@ -104,4 +104,4 @@ variable "pool" {
 }
 resource "aws_instance" "this" { security_groups = var.pool.group }
 #>                                                 ^^^^^^^^^^^^^^ warning type-mismatch: `security_groups` takes a set, not a string
-#> unsafe: Use `var.pool.group[*]`
+#> update: Use `var.pool.group[*]`

@@ -61,7 +61,7 @@ resource "aws_instance" "this" {
 resource "aws_instance" "this" {
   count = length(var.hosts.*.nics[0])
 #>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> unsafe: Use `var.hosts[0].nics`
+#> manual: Use `var.hosts[0].nics`
 #> alternative: Use `var.hosts[*].nics[0]` (for each element)
   ami   = var.hosts.name
 #>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
@@ -108,7 +108,7 @@ resource "aws_instance" "this" {
 
 locals { a = [for name in var.names : upper(var.ports)] }
 #>                                          ^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in var.ports : upper(o)]`
+#> manual: Use `[for o in var.ports : upper(o)]`
 
 resource "aws_instance" "this" {
   for_each = var.sites
@@ -163,7 +163,7 @@ resource "aws_instance" "this" { ami = terraform_data.few.id }
 locals { a = "id-${terraform_data.maybe.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `join("", terraform_data.maybe[*].id)`
+#> update: Use `join("", terraform_data.maybe[*].id)`
 
 locals { a = "id-${terraform_data.maybe[*].id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
@@ -185,7 +185,7 @@ locals { a = [terraform_data.site.id] }
 
 locals { a = "ids: ${terraform_data.site.id}" }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `join(", ", values(terraform_data.site)[*].id)`
+#> update: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 
 locals { a = [for k in var.names : terraform_data.site.id] }
@@ -201,7 +201,7 @@ locals { a = terraform_data.named.*[0] }
 ### A block with `enabled`
 locals { a = terraform_data.enabled[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
-#> unsafe: Use `one(terraform_data.enabled[*])`
+#> update: Use `one(terraform_data.enabled[*])`
 #> unsafe: Use `terraform_data.enabled`
 
 locals { a = var.on ? terraform_data.enabled[0].id : null }
@@ -250,13 +250,13 @@ locals {
   first = 0
   a     = terraform_data.named[local.first].id
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
-#> unsafe: Use `terraform_data.named[var.names[local.first]].id`
+#> update: Use `terraform_data.named[var.names[local.first]].id`
 }
 
 locals { a = [for i, name in var.names : terraform_data.named[i].id] }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
 #> unsafe: Use `terraform_data.named[name].id`
-#> unsafe: Use `terraform_data.named[var.names[i]].id`
+#> update: Use `terraform_data.named[var.names[i]].id`
 
 resource "terraform_data" "port" { for_each = { 80 = "a" } }
 locals { a = terraform_data.port[0].id }
@@ -270,7 +270,7 @@ locals { a = terraform_data.host[0].id }
 resource "terraform_data" "host" { for_each = toset([for host in var.hosts : host.name]) }
 locals { a = terraform_data.host[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
-#> unsafe: Use `terraform_data.host[[for host in var.hosts : host.name][0]].id`
+#> update: Use `terraform_data.host[[for host in var.hosts : host.name][0]].id`
 
 variable "regions" { default = ["eu"] }
 resource "terraform_data" "region" { for_each = { for region in var.regions : region => 1 } }
@@ -278,7 +278,7 @@ resource "terraform_data" "this" {
   count = var.size
   input = terraform_data.region[count.index].id
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.region` uses `for_each`, so it needs a key
-#> unsafe: Use `terraform_data.region[var.regions[count.index]].id`
+#> update: Use `terraform_data.region[var.regions[count.index]].id`
 }
 
 ### A number that may be a key
@@ -350,7 +350,7 @@ resource "terraform_data" "this" {
   for_each = { for port in var.ports : port => "open" }
   input    = var.ports[count.index]
 #>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
-#> unsafe: Use `tonumber(each.key)`
+#> update: Use `tonumber(each.key)`
 }
 
 ### A string isn't a position
@@ -422,7 +422,7 @@ resource "terraform_data" "few" { count = "${var.create}" }
 locals { a = "id-${terraform_data.few.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `join("", terraform_data.few[*].id)`
+#> update: Use `join("", terraform_data.few[*].id)`
 
 ### Only `join("", …)` of a switch is the old idiom for one instance
 locals { a = coalesce("", terraform_data.maybe.id) }
@@ -464,21 +464,21 @@ locals { a = terraform_data.tag[0].id }
 ### `can` has to stay false for a disabled block
 locals { a = can(terraform_data.enabled[0]) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
-#> unsafe: Use `(terraform_data.enabled[*])[0]`
+#> update: Use `(terraform_data.enabled[*])[0]`
 
 ### `count.index` is the position in the list of the keys
 resource "terraform_data" "this" {
   for_each = toset(var.names)
   input    = var.ports[count.index]
 #>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
-#> unsafe: Use `index(var.names, each.value)`
+#> update: Use `index(var.names, each.value)`
 }
 
 resource "terraform_data" "this" {
   for_each = { for i, name in var.names : i => upper(name) }
   input    = var.names[count.index]
 #>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
-#> unsafe: Use `tonumber(each.key)`
+#> update: Use `tonumber(each.key)`
 }
 
 ### `count` can't read its own index
@@ -500,7 +500,7 @@ resource "terraform_data" "this" {
   for_each = { for i, name in var.names : name => 1 }
   input    = count.index
 #>           ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
-#> unsafe: Use `index(var.names, each.key)`
+#> update: Use `index(var.names, each.key)`
 }
 
 ### With a list in each instance, `join("", …)` may mean the block's own
@@ -553,4 +553,4 @@ variable "even" {
 resource "terraform_data" "this" { count = var.even }
 locals { a = upper(terraform_data.this[*].id) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in terraform_data.this : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.this : upper(o.id)]`

@@ -2,7 +2,7 @@
 resource "terraform_data" "copy" { for_each = terraform_data.named }
 locals { a = element(terraform_data.copy[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.copy` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.copy[k].id]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.copy[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.copy)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.copy : o.id]`
 
@@ -43,32 +43,32 @@ output "a" { value = [for host in var.names : terraform_data.host[*].input[host]
 ### Code that relies on positions
 output "a" { value = terraform_data.named.*.id[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id][0]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.named[k].id][0]` (keeps the order)
 #> manual: Use `(values(terraform_data.named)[*].id)[0]` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id][0]`
 
 locals { a = { for i, id in terraform_data.named[*].id : i => id } }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+#> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
 
 locals { a = zipmap(reverse(var.names), terraform_data.named[*].id) }
 #>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id]`
 
 resource "aws_instance" "this" { vpc_security_group_ids = slice(terraform_data.named[*].id, 0, 1) }
 #>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id]`
 
 locals { ids = terraform_data.named[*].id }
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id]`
 output "a" { value = [local.ids[0]] }
@@ -77,35 +77,35 @@ output "a" { value = [local.ids[0]] }
 resource "aws_instance" "this" { vpc_security_group_ids = terraform_data.named[*].id }
 #>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
-#> unsafe: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for o in terraform_data.named : o.id]`
 
 output "a" { value = formatlist("id-%s", terraform_data.named[*].id) }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id` (sorted by key)
-#> unsafe: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
-#> unsafe: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.site)[*].id), 0) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.sorted)[*].id`
-#> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+#> update: Use `[for o in terraform_data.sorted : o.id]`
 
 ### The keys only exist if a switch is on
 resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : toset([]) }
 locals { a = terraform_data.some[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
-#> unsafe: Use `terraform_data.some[(var.on ? var.names : [])[0]].id`
+#> update: Use `terraform_data.some[(var.on ? var.names : [])[0]].id`
 
 resource "terraform_data" "some" { for_each = var.on ? toset([]) : toset(var.names) }
 locals { a = terraform_data.some[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
-#> unsafe: Use `terraform_data.some[(!(var.on) ? var.names : [])[0]].id`
+#> update: Use `terraform_data.some[(!(var.on) ? var.names : [])[0]].id`
 
 ### The keys come from a loop
 resource "terraform_data" "host" { for_each = { for host in var.hosts : host.name => host } }
 locals { a = element(terraform_data.host[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `[for host in var.hosts : terraform_data.host[host.name].id]` (keeps the order)
+#> update: Use `[for host in var.hosts : terraform_data.host[host.name].id]` (keeps the order)
 #> manual: Use `values(terraform_data.host)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.host : o.id]`
 
@@ -114,7 +114,7 @@ resource "terraform_data" "pair" { for_each = { a = 1, b = 2 } }
 locals { a = element(terraform_data.pair[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pair` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.pair)[*].id`
-#> unsafe: Use `[for o in terraform_data.pair : o.id]`
+#> update: Use `[for o in terraform_data.pair : o.id]`
 
 resource "terraform_data" "pair" { for_each = { b = 1, a = 2 } }
 locals { a = element(terraform_data.pair[*].id, 0) }
@@ -127,19 +127,19 @@ locals { a = element([for id in terraform_data.site[*].id : upper(id)], 0) }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 locals { a = toset((terraform_data.site[*])[*].id) }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 ### The order is lost on the way, so no fix has to keep it
 locals {
   ids  = terraform_data.named[*].id
 #>       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
-#> unsafe: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for o in terraform_data.named : o.id]`
   more = concat(local.ids, ["a"])
   a    = toset(local.more)
 }
@@ -147,7 +147,7 @@ locals {
 locals { a = toset(var.on ? terraform_data.named[*].id : []) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
-#> unsafe: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = toset(flatten([for zone in var.zones : terraform_data.named[*].id])) }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
@@ -159,7 +159,7 @@ locals { a = toset(flatten([for zone in var.zones : terraform_data.named[*].id])
 locals { a = zipmap(values(terraform_data.site)[*].id, terraform_data.site[*].id) }
 #>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `[for o in terraform_data.site : o.id]`
 
 locals { a = zipmap(var.names, terraform_data.site[*].id) }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
@@ -173,6 +173,6 @@ output "a" {
   value = local.sites[*].tags["Name"]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `local.sites` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(local.sites)[*].tags["Name"]`
-#> unsafe: Use `[for o in local.sites : o.tags["Name"]]`
+#> update: Use `[for o in local.sites : o.tags["Name"]]`
 #> manual: Use `{ for k, o in local.sites : k => o.tags["Name"] }` (keeps the keys)
 }

@@ -6,12 +6,12 @@ locals { a = one(terraform_data.site[*])["eu"] }
 locals { a = [for all in terraform_data.site[*] : [for tags in [var.tags] : keys(tags)]] }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 locals { a = [[for all in terraform_data.site[*] : all.id], [for all in [var.tags] : keys(all)]] }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 resource "terraform_data" "this" { for_each = var.tags[*] }
 #>                                            ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
@@ -21,17 +21,17 @@ resource "terraform_data" "this" { for_each = var.tags[*] }
 locals { for_each = terraform_data.site[*] }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
-#> unsafe: Use `[for o in terraform_data.site : o]`
+#> update: Use `[for o in terraform_data.site : o]`
 
 locals { a = length(var.tags.*[0]) }
 #>                  ^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(var.tags)[0]`
-#> unsafe: Use `[for o in var.tags : o][0]`
+#> update: Use `[for o in var.tags : o][0]`
 
 locals { a = [for name in var.names : var.tags[*]] }
 #>                                    ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(var.tags)`
-#> unsafe: Use `[for o in var.tags : o]`
+#> update: Use `[for o in var.tags : o]`
 
 ### A `dynamic` block for a map that may be null
 resource "aws_instance" "this" {
@@ -73,7 +73,7 @@ import {
   id = join(",", terraform_data.site[*].id)
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `[for o in terraform_data.site : o.id]`
 }
 
 ### A map that lacks its key
@@ -112,8 +112,8 @@ resource "aws_instance" "this" {
     for_each = terraform_data.site[*].id
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
-#> unsafe: Use `[for o in terraform_data.site : o.id]`
-#> unsafe: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `[for o in terraform_data.site : o.id]`
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
     iterator = disk
     content { device_name = disk.key }
   }
@@ -123,7 +123,7 @@ resource "aws_instance" "this" {
 locals { a = element(terraform_data.sorted[*], 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.sorted)`
-#> unsafe: Use `[for o in terraform_data.sorted : o]`
+#> update: Use `[for o in terraform_data.sorted : o]`
 
 ### An index takes the map out of the list again
 locals { a = (terraform_data.sorted[*])[0]["eu"].id }
@@ -142,7 +142,7 @@ resource "other_thing" "this" {
 variable "pools" { type = list(object({ disks = map(object({ size = number })) })) }
 locals { a = var.pools[*].disks[*].size }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.pools[*].disks` is a map, not a list
-#> unsafe: Use `[for o in var.pools : [for p in o.disks : p.size]]`
+#> update: Use `[for o in var.pools : [for p in o.disks : p.size]]`
 
 ### The last index may be a key of the map or of the attribute
 module "remote" {
@@ -157,7 +157,7 @@ resource "aws_instance" "site" { for_each = var.sites }
 output "a" { value = aws_instance.site[*].tags["Name"] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `aws_instance.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(aws_instance.site)[*].tags["Name"]`
-#> unsafe: Use `[for o in aws_instance.site : o.tags["Name"]]`
+#> update: Use `[for o in aws_instance.site : o.tags["Name"]]`
 #> manual: Use `{ for k, o in aws_instance.site : k => o.tags["Name"] }` (keeps the keys)
 
 ### The block's own instance may be meant
@@ -174,7 +174,7 @@ locals {
   ids = terraform_data.sorted[*].id
 #>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.sorted)[*].id`
-#> unsafe: Use `[for o in terraform_data.sorted : o.id]`
+#> update: Use `[for o in terraform_data.sorted : o.id]`
   a   = [for id in local.ids : id == "a"]
   b   = join(",", local.ids)
 }

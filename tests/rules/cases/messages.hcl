@@ -62,7 +62,7 @@ resource "aws_instance" "this" { security_groups = { a = var.name } }
 
 resource "aws_instance" "this" { root_block_device = concat({ volume_size = var.size }, []) }
 #>                                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not an object
-#> unsafe: Use `[{ volume_size = var.size }]`
+#> update: Use `[{ volume_size = var.size }]`
 
 resource "aws_instance" "this" { ami = { a = var.name } }
 #>                                     ^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not an object
@@ -100,7 +100,7 @@ resource "aws_instance" "this" {
   dynamic "ebs_block_device" {
     for_each = var.size
 #>             ^^^^^^^^ error type-mismatch: `for_each` takes a list or map, not a number
-#> unsafe: Use `[var.size]`
+#> update: Use `[var.size]`
     iterator = disk
     content { iops = 1 }
   }
@@ -171,7 +171,7 @@ import {
 resource "terraform_data" "this" {
   for_each = toset(var.hosts)
 #>           ^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> unsafe: Use `{ for o in toset(var.hosts) : o.name => o }`
+#> manual: Use `{ for o in toset(var.hosts) : o.name => o }`
   input    = each.key.name
 }
 

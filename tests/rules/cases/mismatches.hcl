@@ -1,7 +1,7 @@
 ### A list of another kind
 locals { a = element(var.zones, 0) }
 #>                   ^^^^^^^^^ error type-mismatch: `element` takes a list, not a set
-#> unsafe: Use `tolist(var.zones)`
+#> manual: Use `tolist(var.zones)`
 
 resource "aws_instance" "this" { security_groups = terraform_data.three[*] }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set of strings, not a list of objects
@@ -23,7 +23,7 @@ module "child" {
   source = "./child"
   rules  = { port = 1 }
 #>         ^^^^^^^^^^^^ error type-mismatch: `rules` takes a list, not an object
-#> unsafe: Use `[{ port = 1 }]`
+#> update: Use `[{ port = 1 }]`
 }
 #- child/main.tf
 variable "rules" { type = list(object({ port = number })) }
@@ -47,7 +47,7 @@ variable "label" {
 }
 resource "aws_instance" "this" { security_groups = (var.label) }
 #>                                                  ^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
-#> unsafe: Use `[var.label]`
+#> update: Use `[var.label]`
 
 ### An object where one of its members belongs
 resource "aws_instance" "this" { subnet_id = terraform_data.single }
@@ -75,7 +75,7 @@ resource "aws_instance" "this" { subnet_id = sensitive(terraform_data.single) }
 ### A list where one value belongs
 locals { a = upper(var.null_object[*].name) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `[for o in var.null_object[*].name : upper(o)]`
+#> manual: Use `[for o in var.null_object[*].name : upper(o)]`
 
 locals { a = join(var.names, var.names) }
 #>                ^^^^^^^^^ error type-mismatch: `join` takes a string, not a list
@@ -92,11 +92,11 @@ locals { a = upper(var.teams.*.users[0]) }
 ### The results of a conditional
 locals { a = var.on ? var.host : [] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object, the other a list
-#> unsafe: Use `var.on ? [var.host] : []`
+#> manual: Use `var.on ? [var.host] : []`
 
 locals { a = var.on ? var.name : [] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a string, the other a list
-#> unsafe: Use `var.on ? [var.name] : []`
+#> manual: Use `var.on ? [var.name] : []`
 
 locals { a = var.on ? var.teams[*].users : var.names }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list of lists, the other a list of strings
@@ -109,7 +109,7 @@ locals { a = "https://${var.names}" }
 
 locals { a = ["${var.names}, ${var.name}"] }
 #>               ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
-#> unsafe: Use `formatlist("%s, %s", var.names, var.name)`
+#> update: Use `formatlist("%s, %s", var.names, var.name)`
 
 locals {
   a = [<<EOT
@@ -206,7 +206,7 @@ locals {
 ### Brackets would keep a null
 locals { a = concat(var.hosts[*].name, try(var.null_object.name, null)) }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
-#> unsafe: Use `try(var.null_object.name, null)[*]`
+#> update: Use `try(var.null_object.name, null)[*]`
 
 ### One list for several verbs
 locals { a = format("%s:%s", [for name in ["a", "b"] : name]) }
@@ -229,12 +229,12 @@ locals { a = [for team in var.teams : toset(team.users)[0]] }
 ### A numbered verb
 locals { a = format("%s-%5[1]s", terraform_data.three[*].id) }
 #>                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
-#> unsafe: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)`
+#> manual: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)`
 
 ### The verbs are unknown
 locals { a = [for pattern in ["%s"] : format(pattern, terraform_data.three[*].id)] }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
-#> unsafe: Use `formatlist(pattern, terraform_data.three[*].id)`
+#> manual: Use `formatlist(pattern, terraform_data.three[*].id)`
 
 ### A list of numbers next to an operator
 resource "terraform_data" "this" {
@@ -255,17 +255,17 @@ locals { a = join(",", var.any + var.any) }
 
 locals { a = concat(var.any * 2, []) }
 #>                  ^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a number
-#> unsafe: Use `[var.any * 2]`
+#> update: Use `[var.any * 2]`
 
 locals { a = concat(var.size + 1, []) }
 #>                  ^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a number
-#> unsafe: Use `[var.size + 1]`
+#> update: Use `[var.size + 1]`
 
 ### The splat of one value adds a level of lists
 data "aws_availability_zones" "all" {}
 resource "aws_instance" "this" { availability_zone = element(data.aws_availability_zones.all[*].names, 0) }
 #>                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `availability_zone` takes a string, not a list
-#> unsafe: Use `data.aws_availability_zones.all.names`
+#> manual: Use `data.aws_availability_zones.all.names`
 #>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `data.aws_availability_zones.all` is a single data source
 
 ### The index may be meant for the list
@@ -281,13 +281,13 @@ resource "aws_instance" "this" { ami = var.teams[*].users[0] }
 ### A list as a key
 locals { a = { (var.hosts[*].name) = var.hosts[*].port } }
 #>              ^^^^^^^^^^^^^^^^^ error type-mismatch: A key must be a string, not a list
-#> unsafe: Use `zipmap(var.hosts[*].name, var.hosts[*].port)`
+#> manual: Use `zipmap(var.hosts[*].name, var.hosts[*].port)`
 #> guess: Use `var.hosts[0].name` (only the first)
 
 ### A list of lists in a string, and a list of maps for a map
 locals { a = "Users: ${var.teams[*].users}" }
 #>                     ^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `join(", ", flatten(var.teams[*].users))`
+#> update: Use `join(", ", flatten(var.teams[*].users))`
 #> guess: Use `jsonencode(flatten(var.teams[*].users))` (as JSON)
 
 resource "aws_instance" "this" { tags = values(var.sites)[*].tags }
@@ -303,7 +303,7 @@ locals { a = contains(var.tags, "env") }
 ### A conditional that may give null
 resource "aws_instance" "this" { security_groups = var.on ? var.name : null }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
-#> unsafe: Use `(var.on ? var.name : null)[*]`
+#> update: Use `(var.on ? var.name : null)[*]`
 
 ### Null is no value to put in brackets
 locals {
@@ -324,7 +324,7 @@ locals { a = formatlist(var.names) }
 
 locals { a = max(var.ports, 1) }
 #>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
-#> unsafe: Use `max(var.ports...)`
+#> manual: Use `max(var.ports...)`
 
 ### A switch in a conditional
 locals { a = var.name == "" ? terraform_data.maybe[*].id : "none" }
@@ -344,7 +344,7 @@ locals { a = var.zones[*][0] }
 
 locals { a = var.null_object[*].name[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
-#> unsafe: Use `one(var.null_object[*].name)`
+#> manual: Use `one(var.null_object[*].name)`
 
 ### An index of a set inside two splats
 variable "orgs" { type = list(object({ teams = list(object({ zones = set(string) })) })) }
@@ -379,13 +379,13 @@ locals {
 ### A switch that's only a part of the list doesn't make it one value
 locals { a = "IDs ${concat(terraform_data.maybe[*].id, var.names)}" }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `join(", ", concat(terraform_data.maybe[*].id, var.names))`
+#> update: Use `join(", ", concat(terraform_data.maybe[*].id, var.names))`
 #> guess: Use `jsonencode(concat(terraform_data.maybe[*].id, var.names))` (as JSON)
 
 ### A list at the start of a string isn't quoted
 locals { a = "${var.hosts[*].name} are up" }
 #>              ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `join(", ", var.hosts[*].name)`
+#> update: Use `join(", ", var.hosts[*].name)`
 #> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
 
 ### A string has no index, and isn't a map
@@ -397,7 +397,7 @@ resource "aws_instance" "this" {
   for_each = { for i, web in aws_instance.web : i => web }
   ami      = [each.value.id]
 #>           ^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
-#> unsafe: Use `each.value.id` (without the brackets)
+#> manual: Use `each.value.id` (without the brackets)
 }
 
 ### A splat without an index has none to move
@@ -431,7 +431,7 @@ variable "group" {
 }
 resource "aws_instance" "this" { security_groups = (var.group) }
 #>                                                  ^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
-#> unsafe: Use `[var.group]`
+#> update: Use `[var.group]`
 
 ### The name of an argument says nothing about a value deeper in it
 resource "other_thing" "this" {

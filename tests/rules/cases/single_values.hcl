@@ -31,7 +31,7 @@ locals { a = terraform_data.single[*].id[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
 #> unsafe: Use `terraform_data.single.id`
 #> unsafe: Use `(terraform_data.single[*].id)[0]`
-#> unsafe: Use `one(terraform_data.single[*].id)`
+#> manual: Use `one(terraform_data.single[*].id)`
 
 variable "pool" { type = object({ ips = list(string) }) }
 locals { a = join(",", var.pool[*].ips) }
@@ -41,7 +41,7 @@ locals { a = join(",", var.pool[*].ips) }
 locals { a = var.host[*].name[0] }
 #>           ^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
 #> unsafe: Use `(var.host[*].name)[0]`
-#> unsafe: Use `one(var.host[*].name)`
+#> manual: Use `one(var.host[*].name)`
 
 locals { a = var.host.*.name[0] }
 #>           ^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
@@ -58,7 +58,7 @@ locals { a = (terraform_data.single[*].id)[var.size] }
 locals { a = try(element(var.names, terraform_data.single[*].input), "") }
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `element` takes a number, not a list (the fallback always wins)
-#> unsafe: Use `terraform_data.single.input`
+#> manual: Use `terraform_data.single.input`
 #> unsafe: Use `one(terraform_data.single[*].input)`
 #> guess: Use `[for o in terraform_data.single[*].input : element(var.names, o)]` (for each element)
 
@@ -69,7 +69,7 @@ resource "terraform_data" "this" {
 locals {
   a = chunklist(terraform_data.this, 2)
 #>              ^^^^^^^^^^^^^^^^^^^ warning missing-splat: `terraform_data.this` uses `enabled`, so it's one object or null, not a list
-#> unsafe: Use `terraform_data.this[*]`
+#> update: Use `terraform_data.this[*]`
   b = index([terraform_data.this], terraform_data.this)
   c = coalesce(terraform_data.this, null)
 }

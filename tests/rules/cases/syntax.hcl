@@ -3,11 +3,11 @@ locals { depends_on = terraform_data.three[*].id }
 
 resource "terraform_data" "this" { depends_on = [data.other_thing.all[*].id] }
 #>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
-#> unsafe: Use `data.other_thing.all`
+#> manual: Use `data.other_thing.all`
 
 resource "terraform_data" "this" { depends_on = [local.all[*].id] }
 #>                                               ^^^^^^^^^^^^^^^ error invalid-splat: `depends_on` takes no splats
-#> unsafe: Use `local.all`
+#> manual: Use `local.all`
 
 locals { a = [var.hosts.[*].name, var.hosts[*].name] }
 #>            ^^^^^^^^^^^^^^^^^^ error invalid-splat: Invalid splat syntax
@@ -23,7 +23,7 @@ locals { a = var.hosts.*.name[index(var.names, "a-name-that-is-rather-long")] }
 
 locals { a = false ? var.hosts.*.nics[0] : [] }
 #>                   ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> unsafe: Use `var.hosts[0].nics`
+#> manual: Use `var.hosts[0].nics`
 #> alternative: Use `var.hosts[*].nics[0]` (for each element)
 
 locals { a = false ? terraform_data.single[*].id : [] }
@@ -34,7 +34,7 @@ locals { a = false ? terraform_data.single[*].id : [] }
 resource "other_pool" "this" { for_each = var.sites }
 locals { a = other_pool[*].id }
 #>           ^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `other_pool`, since `*` isn't a wildcard
-#> unsafe: Use `values(other_pool.this)[*].id`
+#> manual: Use `values(other_pool.this)[*].id`
 
 ### Only the first element of a set can be its only one
 locals { a = var.zones.1 }

@@ -20,7 +20,7 @@ resource "terraform_data" "policy" {
 resource "terraform_data" "balancer" {}
 
 resource "terraform_data" "association" {
-  for_each = toset([terraform_data.balancer.id]) # becomes { balancer = terraform_data.balancer.id }
+  for_each = toset([terraform_data.balancer.id]) # advised { balancer = terraform_data.balancer.id }
   input    = each.value
 }
 

@@ -15,7 +15,7 @@ module "on" {
   enabled = true
 }
 locals {
-  a = join(",", [module.counted[0].id]) # becomes join(",", module.counted[0].id[*])
+  a = join(",", [module.counted[0].id]) # advised join(",", module.counted[0].id[*])
   b = "id-${module.keyed["a"].id}" # reported
   c = join(",", [module.on[0].id])
 }

@@ -36,7 +36,7 @@ module "guard" {
 }
 
 output "guards" {
-  value = join(",", concat([module.guard.id], var.extra)) # becomes join(",", concat(module.guard.id[*], var.extra))
+  value = join(",", concat([module.guard.id], var.extra)) # advised join(",", concat(module.guard.id[*], var.extra))
 }
 
 #- guard/main.tf

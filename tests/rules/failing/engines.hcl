@@ -5,7 +5,7 @@ resource "terraform_data" "opt" {
 }
 locals {
   a = terraform_data.opt.id # becomes one(terraform_data.opt[*].id)
-  b = [for o in terraform_data.opt : o.id] # becomes terraform_data.opt[*].id
+  b = [for o in terraform_data.opt : o.id] # advised terraform_data.opt[*].id
   c = "id-${try(terraform_data.opt[0].id, "none")}" # becomes "id-${try(terraform_data.opt.id, "none")}"
 }
 
@@ -36,7 +36,7 @@ provider "terraform" {
 locals { hosts = tomap({ a = { id = "1" } }) }
 resource "terraform_data" "web" { count = 2 }
 import {
-  for_each = local.hosts[*].id # becomes [for o in local.hosts : o.id]
+  for_each = local.hosts[*].id # advised [for o in local.hosts : o.id]
   to       = terraform_data.web[each.key]
   id       = each.value
 }
@@ -58,7 +58,7 @@ output "list" {
 }
 output "map" {
   type  = map(string)
-  value = terraform_data.zone[*].id # becomes { for k, o in terraform_data.zone : k => o.id }
+  value = terraform_data.zone[*].id # advised { for k, o in terraform_data.zone : k => o.id }
 }
 
 ### An output takes one of two instances (terraform only)

@@ -45,7 +45,7 @@ output "ids" {
 variable "zones" { default = ["b", "a"] }
 resource "terraform_data" "zone" { for_each = toset(var.zones) }
 output "ids" {
-  value = zipmap(var.zones, terraform_data.zone.id) # becomes zipmap(var.zones, [for k in var.zones : terraform_data.zone[k].id])
+  value = zipmap(var.zones, terraform_data.zone.id) # advised zipmap(var.zones, [for k in var.zones : terraform_data.zone[k].id])
 }
 
 ### A missing splat's fix keeps all elements

@@ -67,7 +67,7 @@ resource "terraform_data" "network" {
 }
 
 output "subnets" {
-  value = terraform_data.network.input.*.name # becomes { for k, o in terraform_data.network : k => o.input[*].name }
+  value = terraform_data.network.input.*.name # advised { for k, o in terraform_data.network : k => o.input[*].name }
 }
 
 ### Count is a flag
@@ -103,7 +103,7 @@ resource "terraform_data" "logs" {
 }
 
 output "id" {
-  value = terraform_data.logs.main.id # becomes terraform_data.logs["main"].id
+  value = terraform_data.logs.main.id # advised terraform_data.logs["main"].id
 }
 
 ### Module takes a list

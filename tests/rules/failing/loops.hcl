@@ -25,11 +25,11 @@ locals {
 variable "zones" { default = ["b", "a"] }
 resource "terraform_data" "subnet" {
   for_each = { for i, zone in var.zones : i => zone }
-  input    = [var.zones[count.index], count.index] # becomes [each.value, tonumber(each.key)]
+  input    = [var.zones[count.index], count.index] # advised [each.value, tonumber(each.key)]
 }
 
 ### Two lists in one string of a list
 resource "terraform_data" "a" { count = 2 }
 locals {
-  ids = ["${terraform_data.a[*].id}, ${terraform_data.a[*].id}"] # becomes concat(terraform_data.a[*].id, terraform_data.a[*].id)
+  ids = ["${terraform_data.a[*].id}, ${terraform_data.a[*].id}"] # advised concat(terraform_data.a[*].id, terraform_data.a[*].id)
 }

@@ -53,7 +53,7 @@ resource "terraform_data" "subnet" {
 }
 
 output "subnets" {
-  value = [for s in terraform_data.subnet : s.id] # becomes [terraform_data.subnet.id]
+  value = [for s in terraform_data.subnet : s.id] # advised [terraform_data.subnet.id]
 }
 
 ### A resource is to be replaced when any instance of another one is
@@ -64,6 +64,6 @@ resource "terraform_data" "node" {
 
 resource "terraform_data" "balancer" {
   lifecycle {
-    replace_triggered_by = [terraform_data.node[*].id] # becomes [terraform_data.node]
+    replace_triggered_by = [terraform_data.node[*].id] # advised [terraform_data.node]
   }
 }

@@ -19,9 +19,9 @@ locals {
   a = join(",", ["c", local.ids]) # becomes join(",", concat(["c"], local.ids))
   b = join(",", [slice(local.ids, 0, 1)]) # becomes join(",", slice(local.ids, 0, 1))
   c = join(",", [[for id in local.ids : upper(id)]]) # becomes join(",", [for id in local.ids : upper(id)])
-  d = [for o in local.vpc : o.id] # becomes [local.vpc.id]
+  d = [for o in local.vpc : o.id] # advised [local.vpc.id]
   e = terraform_data.vpc["id"] # becomes terraform_data.vpc.id
-  f = terraform_data.web[-1].id # becomes terraform_data.web[length(terraform_data.web) - 1].id
+  f = terraform_data.web[-1].id # advised terraform_data.web[length(terraform_data.web) - 1].id
 }
 
 ### A null list in a template, and in an operand that runs
@@ -40,7 +40,7 @@ resource "terraform_data" "opt" { count = var.on ? 1 : 0 }
 locals {
   a = coalesce("", join("", terraform_data.opt[*].id)) # reported
   b = !var.on && terraform_data.opt[0].id == "a" # reported
-  c = element(flatten(terraform_data.opt[*].id), 0) # becomes try(element(flatten(terraform_data.opt[*].id), 0), null)
+  c = element(flatten(terraform_data.opt[*].id), 0) # advised try(element(flatten(terraform_data.opt[*].id), 0), null)
 }
 
 ### A step after `one` of a block without instances
@@ -99,7 +99,7 @@ variable "statement" {
 }
 
 locals {
-  conditions = var.statement.conditions != null ? var.statement.conditions : [] # becomes var.statement.conditions != null ? var.statement.conditions : {}
+  conditions = var.statement.conditions != null ? var.statement.conditions : [] # advised var.statement.conditions != null ? var.statement.conditions : {}
 }
 
 output "tests" {
