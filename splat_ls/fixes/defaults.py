@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.fix import Fix, proven
 from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.module.declaration import Repetition
@@ -25,11 +25,11 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
         if is_optional:
             yield _if_instance_exists(reference)
     elif is_optional and context.is_alone_in_brackets:
-        yield without_brackets(context, every)
+        yield proven(without_brackets(context, every))
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
         return  # Nobody means `[null, "a"]` by `[x[0].id, "a"]`, and operators and steps fail for null, too.
     elif is_optional:
-        yield replace_node(context, f"one({every})")
+        yield proven(replace_node(context, f"one({every})"))
     else:
         yield replace_node(context, f"try({context.text}, null)")
 
@@ -47,20 +47,21 @@ def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
 def null_collection_fix(context: Context) -> Fix | None:
     """Returns the fix that takes an empty collection for null in `length(var.names)`."""
     empty = "{}" if context.value().is_map else "[]"
-    return replace_node(context, f"coalesce({context.text}, {empty})")
+    return proven(replace_node(context, f"coalesce({context.text}, {empty})"))
 
 
 def null_splat_fix(splat: Splat) -> Fix | None:
     """Returns the fix that takes an empty list for null in `var.disks[*].size`."""
     if splat.site.outer:
-        return _with_inner_coalesce(splat)
+        return proven(_with_inner_coalesce(splat))
     source = f"coalesce({splat.source_code}, [])"
     match splat.site.rest:
         case ():
-            return replace_node(splat.context, f"{source}[*]{splat.each_code}")
+            return proven(replace_node(splat.context, f"{source}[*]{splat.each_code}"))
         case (IndexStep(), *_):
             return None  # `var.disks.*.size[0]` fails for an empty list, too.
-    return replace_node(splat.context, source, splat.site.source)  # The `.*` of `var.disks.*.size[*]` has to stay.
+    # The `.*` of `var.disks.*.size[*]` has to stay.
+    return proven(replace_node(splat.context, source, splat.site.source))
 
 
 def refuses_null(context: Context) -> bool:
