@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, TypeAlias
 
 from splat_ls.cli.linked_findings import Links
 from splat_ls.cli.linter import CheckedFile, Linter, catching_crashes
@@ -19,6 +20,9 @@ from splat_ls.workspace.call_graph import descendants
 
 _MAX_ROUNDS: Final = 20
 """Overlapping fixes need another round, and so does each level of module calls."""
+
+_Kind: TypeAlias = tuple[str, str, str]
+"""The real path, code and message of a finding. Unlike its span, they outlast an edit."""
 
 
 @dataclass(slots=True)
@@ -40,6 +44,7 @@ class Fixer:
         self._checked: dict[str, CheckedFile] = {}  # By path.
         self._descendants: dict[str, list[str]] = {}  # The modules that each module calls, directly or not.
         self._readers: dict[str, set[str]] = {}  # The modules whose findings depend on a file, by its real path.
+        self._futile: set[_Kind] = set()  # The findings that came back after their fix.
 
     def fix(self) -> dict[str, Change]:
         """Returns the changes by real path, in the order of the files."""
@@ -48,12 +53,33 @@ class Fixer:
             fixable = self._next_round()
             if not fixable:
                 break
-            for path, reports in fixable.items():
-                text = reports[0].document.text
-                change = changes.setdefault(path, Change(old=text, new=text, count=len(reports)))
-                change.new = apply_edits(text, compatible(self._fix_of(report) for report in reports))
-            self.edit({path: changes[path].new for path in fixable})
+            for path, text in self._apply(fixable).items():
+                reports = fixable[path]
+                change = changes.setdefault(path, Change(old=reports[0].document.text, new=text, count=len(reports)))
+                change.new = text
         return {path: changes[path] for path in self._links.targets.values() if path in changes}
+
+    def _apply(self, fixable: Mapping[str, Sequence[Report]]) -> dict[str, str]:
+        """Applies one round of fixes, and returns the new texts. A file is restored if a finding comes back."""
+        expected = Counter(map(self._kind, self.reports()))
+        fixed: set[_Kind] = set()
+        texts = {}
+        for path, reports in fixable.items():
+            edits = compatible(self._fix_of(report) for report in reports)
+            texts[path] = apply_edits(reports[0].document.text, edits)
+            for report in reports:
+                fix = self._fix_of(report)
+                if fix and not fix.is_safe and all(edit in edits for edit in fix.edits):
+                    fixed.add(self._kind(report))
+                    expected[self._kind(report)] -= 1
+        self.edit(texts)
+
+        found = Counter(map(self._kind, self.reports()))
+        futile = {kind for kind in fixed if found[kind] > expected[kind]}
+        self._futile |= futile
+        restored = {path: fixable[path][0].document.text for path, _, _ in futile}
+        self.edit(restored)
+        return {path: text for path, text in texts.items() if path not in restored}
 
     def edit(self, texts: Mapping[str, str]) -> None:
         """Replaces the texts of files, by real path, and invalidates the findings that depend on them."""
@@ -76,8 +102,13 @@ class Fixer:
             problems.warnings += checked.unparsed
         return problems
 
+    def _kind(self, report: Report) -> _Kind:
+        return self._links.targets[report.path], report.finding.code, report.finding.message
+
     def _fix_of(self, report: Report) -> Fix | None:
-        return report.finding.best_fix if self._unsafe else report.finding.safe_fix
+        if self._unsafe and self._kind(report) not in self._futile:
+            return report.finding.best_fix
+        return report.finding.safe_fix
 
     def _next_round(self) -> dict[str, list[Report]]:
         """Returns the findings to fix next, by real path.

@@ -11,8 +11,13 @@ from pathlib import Path
 import pytest
 
 from splat_ls.cli.atomic import write_text
-from splat_ls.lint.rule import Rule
+from splat_ls.fixes.fix import proven
+from splat_ls.fixes.replace import replace_node
+from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
+from splat_ls.rules.type_mismatch import TypeMismatch
+from splat_ls.syntax.nodes import Traversal
 from tests.cli.conftest import CommandLine
 
 MODULE = """\
@@ -138,3 +143,16 @@ def test_installed_modules_are_never_changed(splat_ls, path):
     splat_ls.write({".terraform/modules/net/main.tf": MODULE})
     assert "belongs to an installed module" in splat_ls(f"fix {path}").err
     assert splat_ls.read(".terraform/modules/net/main.tf") == MODULE
+
+
+def test_a_fix_whose_finding_comes_back_is_not_written(splat_ls, monkeypatch):
+    def check(_rule, attribute):
+        for _, context in attribute.nodes(Traversal):
+            if context.text == "var.a":
+                yield Violation(context, "Again", fixes=[proven(replace_node(context, "sort(var.a)"))])
+
+    monkeypatch.setattr(TypeMismatch, "check", check)
+    monkeypatch.setattr(TypeMismatch, "severity", Severity.INFORMATION)  # Validation only looks for mistakes.
+    splat_ls.write({"main.tf": "locals {\n  a = [var.a, var.b.*.id]\n}\n"})
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == "locals {\n  a = [var.a, var.b[*].id]\n}\n"
