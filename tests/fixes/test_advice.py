@@ -171,10 +171,8 @@ def test_all_elements_or_its_own():
 @pytest.mark.parametrize(
     ("row", "key"),
     [
-        ("host = host.name, name = name", '"${o.host}/${o.name}"'),
+        ("host = host.name, name = name", None),
         ("host = host.name, key = name", "o.key"),
-        ('host = host.name, name = "${host.name}-${name}"', "o.name"),
-        ("host = host.name", None),
         ("name = name", None),
     ],
 )

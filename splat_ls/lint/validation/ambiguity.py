@@ -48,7 +48,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     new = after.value()
     if splat is None or not splat.source_value.is_map or not new.is_collection:
         return False
-    for use in final_uses(before, passes_on=_is_one_of_results):
+    for use in final_uses(before, passes_on=is_one_of_results):
         match use.consumer:
             case Call(name="format", expand=False):
                 return True  # `format("CN=%s", …)`
@@ -59,7 +59,8 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     return False
 
 
-def _is_one_of_results(use: Context) -> bool:
+def is_one_of_results(use: Context) -> bool:
+    """Returns whether a conditional or `try` passes a value on as it is."""
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
 

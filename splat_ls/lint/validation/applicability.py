@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from dataclasses import replace
 
 from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_switch
-from splat_ls.lint.validation.ambiguity import has_other_reading
+from splat_ls.lint.validation.ambiguity import has_other_reading, is_one_of_results
 from splat_ls.lint.validation.trial import Trial
 from splat_ls.module.declaration import Repetition
-from splat_ls.module.resolve import REPEATED_BLOCKS
+from splat_ls.module.expected_type import expectation
+from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, key_steps, parameter_for, readers
-from splat_ls.semantic.references import block_reference, number_of, prefix, whole_block
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, parameter_for, readers
+from splat_ls.semantic.references import block_reference, whole_block
 from splat_ls.semantic.splats import evaluated_splats, splats
 from splat_ls.syntax.nodes import (
     AttributeStep,
@@ -26,36 +27,93 @@ from splat_ls.syntax.nodes import (
     For,
     IndexStep,
     ObjectItem,
-    Step,
+    TemplateFor,
     Traversal,
+    Tuple,
     children,
-    walk,
 )
 from splat_ls.value.failure import FailureKind
-from splat_ls.value.type import SEQUENCES, Kind
+from splat_ls.value.type import MAPS, SEQUENCES, Kind
 from splat_ls.value.value import Tristate, Value
 
 
-def may_do_harm(trial: Trial) -> bool:
-    """Returns whether a fix can change behavior in a way that no failure would reveal."""
+def judged(fix: Fix, trial: Trial) -> Fix:
+    """Returns a valid fix with the applicability that its place allows. That's never more than its kind has."""
     before = trial.before
     after = trial.after
+    changes_keys = _may_change_keys(before)
+    if changes_keys:
+        fix = replace(fix, remark="changes the keys" if before.is_for_each else "may change the keys")
+    if fix.applicability not in (Applicability.UNSAFE, Applicability.UPDATE):
+        return fix
+    if _may_do_harm(before, after):
+        return replace(fix, applicability=Applicability.MANUAL)
+    if changes_keys or _guesses_shape(before, after):
+        return replace(fix, applicability=Applicability.UPDATE)
+    return fix
+
+
+def _may_do_harm(before: Context, after: Context) -> bool:
+    """Returns whether a fix can change behavior in a way that no failure would reveal."""
     return (
         _flips_can(before)
         or _conflicts_with_fallback(before, after)
-        or _reshapes_try(after)
         or (_changes_shape(before, after) and _has_unchecked_reader(before))
         or _passes_nothing_to_resource(before, after)
-        or _drops_elements(before, after)
         or _reorders(before, after)
         or _changes_working_reader(before, after)
-        or _changes_each_key(before, after)
         or has_other_reading(before, after)
         or _relies_on_unknown_key(before)
         or _indexes_unknown_type(after)
         or _passes_unknown_as_list(before, after)
-        or _hides_among_elements(before, after)
     )
+
+
+def _may_change_keys(before: Context) -> bool:
+    """Returns whether a node goes into the keys of a `for_each` that works today, so that instances may exist."""
+    for site in (*error_sites(before.attribute), *error_sites(before.attribute.by_default)):
+        if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED:
+            return False
+    for use in final_uses(before, passes_on=_may_become_key):
+        if repetition_of(use.placed) is Repetition.FOR_EACH and use.is_for_each and _has_keys(use):
+            return True
+    return False
+
+
+def _may_become_key(use: Context) -> bool:
+    """Returns whether a value can affect keys through its consumer. The `b` of `for_each = { a = b }` can't."""
+    match use.consumer:
+        case For(braces=True, body=value) | ObjectItem(value=value) if value is use.node:
+            return not all(whole.is_for_each for whole in final_uses(use.parent))
+    return True
+
+
+def _has_keys(for_each: Context) -> bool:
+    value = for_each.value()
+    if value.type.kind is Kind.SET:
+        return value.each.type.kind in (Kind.STRING, Kind.UNKNOWN)
+    return not value.is_sequence and not value.error
+
+
+def _guesses_shape(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes all elements for `x.id`, though no use asks for them. It may lack a key instead."""
+    if not isinstance(before.node, Traversal) or not _changes_shape(before, after):
+        return False
+    return not all(_takes_collection(use) for use in final_uses(after, passes_on=is_one_of_results))
+
+
+def _takes_collection(use: Context) -> bool:
+    match use.consumer:
+        case For() | TemplateFor():
+            return use.consuming_loop is not None
+        case Traversal() | Call(expand=True):
+            return True
+        case Call():
+            parameter = parameter_for(use)  # `join(",", …)` has a list, but `jsonencode(…)` takes anything.
+            return parameter is not None and bool(parameter.type.kinds & (SEQUENCES | MAPS))
+        case None:
+            return bool(expectation(use.module, use.placed).type.kinds & (SEQUENCES | MAPS))
+    return False
 
 
 def _flips_can(context: Context) -> bool:
@@ -95,43 +153,6 @@ def _fallbacks(context: Context) -> list[Value]:
     return own or _fallbacks(context.outer.parent)  # `a ? "none" : (b ? x.id : null)`
 
 
-def _reshapes_try(after: Context) -> bool:
-    """Returns whether a fix nests a collection in an argument of `try`, where another argument has a single value.
-
-    `try({ name = var.hosts.name }, { name = "none" })` has a string as its `name`, and would have a list.
-    """
-    if not after.value().is_collection:
-        return False
-    context = after
-    while call := context.enclosing_try:
-        context = after.attribute.context_of(call)
-        arguments = [context.inside(argument) for argument in call.arguments]
-        fixed = next(argument.value() for argument in arguments if argument.contains(after))
-        if any(_has_collection_for_primitive(fixed, other.value()) for other in arguments):
-            return True
-    return False
-
-
-def _has_collection_for_primitive(value: Value, other: Value) -> bool:
-    """Returns whether a value, or a part of it, is a collection where another value has a string, number or bool."""
-    if other.is_primitive:
-        return value.is_collection and not other.is_null
-    return any(_has_collection_for_primitive(*pair) for pair in _corresponding_members(value, other))
-
-
-def _corresponding_members(value: Value, other: Value) -> Iterator[tuple[Value, Value]]:
-    """Yields the members that two values have under the same name, or at the same position."""
-    if value.names:
-        for name, member in zip(value.names, value.members, strict=True):
-            if other_member := other.member(name):
-                yield member, other_member
-    elif value.members and other.members:
-        yield from zip(value.members, other.members, strict=False)
-    elif value.is_collection:
-        for member in value.members or [value.each]:
-            yield member, other.each
-
-
 def _changes_shape(before: Context, after: Context) -> bool:
     """Returns whether a fix writes a collection where the author may have expected something else."""
     new = after.value()
@@ -156,6 +177,11 @@ def _changes_shape(before: Context, after: Context) -> bool:
 def _has_unchecked_reader(context: Context) -> bool:
     """Returns whether a value reaches code that relies on its shape, but that validation can't see."""
     uses = list(final_uses(context))
+    is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
+    if is_member and any(use.is_for_each for use in uses):
+        return True  # If the elements of `{ a = { ip = x[*].ip }, b = … }` differ in type, no use of them fails.
+    if context.enclosing_try and context.consuming_function != "try" and not all(use.enclosing_try for use in uses):
+        return True  # `try({ name = var.hosts.name }, { name = "none" })`
     if any(is_opaque(use) for use in uses):
         return True  # `jsonencode(x.id)`
     # Callers can only rely on an output that works today.
@@ -229,25 +255,6 @@ def _passes_nothing_on(use: Context) -> bool:
     return isinstance(use.consumer, Expression) and _is_nothing(use.parent)  # `toset(…)`, `join(",", …)`
 
 
-def _drops_elements(before: Context, after: Context) -> bool:
-    """Returns whether a fix picks `[0]` of a list that may have more elements."""
-    if any(isinstance(node, Step) and number_of(node) == 0 for node in walk(before.node)):
-        return False  # The author has picked it: `x[*].id[0]`.
-    for node, context in after.attribute.nodes(Traversal):
-        for at, step in enumerate(node.steps):
-            if number_of(step) == 0 and after.contains(context) and _may_have_several(context, prefix(node, at)):
-                return True
-    return False
-
-
-def _may_have_several(context: Context, collection: Expression) -> bool:
-    """Returns whether a list can have a second element. A switch can't, and a nested block rarely has."""
-    if context.value(collection).length == 1 or is_nested_block(context, collection):
-        return False
-    block = whole_block(context, collection)
-    return block is None or not is_switch(context.module, block)
-
-
 def _reorders(before: Context, after: Context) -> bool:
     """Returns whether a fix sorts a block's instances by key, where code relies on their positions."""
     if isinstance(after.node, For) and after.node.braces:
@@ -287,25 +294,6 @@ def _fails(use: Context) -> bool:
     return any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
 
 
-def _changes_each_key(before: Context, after: Context) -> bool:
-    """Returns whether a fix changes the keys of a map in `for_each`, in a block that reads `each.key`.
-
-    After `{ for o in x : o.id => o }` becomes `{ for i, o in x : i => o }`, that's no longer the ID.
-    """
-    new_key = _key_code(after)
-    if new_key is None or new_key == _key_code(before):
-        return False  # Swapping the loop variables back, or adding `coalesce`, leaves the keys as they were meant.
-    return before.is_for_each and before.value().is_map and any(key_steps(before))
-
-
-def _key_code(context: Context) -> str | None:
-    """Returns the `o.id` of `{ for o in x : o.id => o }`, None for other nodes."""
-    match context.node:
-        case For(braces=True, key=key):
-            return context.one_line_of(key)
-    return None
-
-
 def _relies_on_unknown_key(before: Context) -> bool:
     """Returns whether a fix for `maps.name` only passes because the type of a map doesn't tell its keys."""
     for site in error_sites(before.attribute):
@@ -328,14 +316,3 @@ def _passes_unknown_as_list(before: Context, after: Context) -> bool:
         return False
     parameter = parameter_for(after)
     return parameter is not None and bool(parameter.type.kinds & SEQUENCES)
-
-
-def _hides_among_elements(before: Context, after: Context) -> bool:
-    """Returns whether a fix puts a collection into one element of a `for_each`: `{ a = { ip = x[*].ip }, b = … }`.
-
-    If the elements differ in type, that of `each.value.ip` is unknown, so no use of it fails.
-    """
-    new = after.value()
-    if not isinstance(before.consumer, ObjectItem) or before.enclosing_loops or not new.is_collection:
-        return False
-    return any(use.is_for_each for use in final_uses(before))

@@ -19,10 +19,11 @@ from splat_ls.diagnose.type_errors import is_intended
 from splat_ls.fixes.fix import Applicability, CauseFix, Fix, compatible, manual
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
-from splat_ls.lint.validation.applicability import may_do_harm
+from splat_ls.lint.validation.applicability import judged
 from splat_ls.lint.validation.trial import Trial, try_fix
 from splat_ls.lint.violations import recognized
-from splat_ls.module.declaration import owner_address
+from splat_ls.module.declaration import Repetition, owner_address
+from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import affected_attributes, dependents
 from splat_ls.semantic.references import prefix
@@ -130,9 +131,9 @@ class _Validator:
                 return None
             verdicts.add(verdict)
         is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
-        if is_automatic and (verdicts != {_Verdict.WORKS} or may_do_harm(trial)):
-            return manual(fix)
-        return fix
+        if is_automatic and verdicts != {_Verdict.WORKS}:
+            fix = replace(fix, applicability=Applicability.MANUAL)
+        return judged(fix, trial)
 
     def _verdicts(self, trial: Trial, subject: Context, *, uses_defaults: bool) -> Iterator[_Verdict]:
         """Yields a verdict for the fixed attribute, then one for each attribute that it affects."""
@@ -149,7 +150,10 @@ class _Validator:
             """A local that fails for a reason of its own stays unknown, so its readers see no change."""
             return placed.blocks[0].type != "locals" or not AttributeContext(fixed.module, placed).root.value().error
 
+        has_no_keys = _is_list_in_for_each(subject)
         for placed in affected_attributes(subject.attribute, passes_on):
+            if has_no_keys and placed.blocks[0] is not subject.placed.blocks[0]:
+                continue  # References that were written for `count` have to follow the keys, not the other way around.
             if self._budget == 0:
                 yield _Verdict.UNCHECKED
                 return
@@ -203,6 +207,13 @@ class _Validator:
         if uses_defaults:
             problems += _failures(attribute.by_default, "defaults")
         return problems
+
+
+def _is_list_in_for_each(subject: Context) -> bool:
+    """Returns whether a node is like the `var.zones` of a block whose `for_each` has just replaced `count`."""
+    if repetition_of(subject.placed) is not Repetition.FOR_EACH or not subject.is_for_each:
+        return False
+    return subject.value().type.kind in (Kind.LIST, Kind.TUPLE)
 
 
 def _failures(attribute: AttributeContext, variant: str) -> Iterator[_Problem]:

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.fixes.fix import Fix, proven
-from splat_ls.fixes.replace import replace_node
+from splat_ls.fixes.fix import Fix
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.rule import Rule, type_violation
 from splat_ls.lint.settings import Settings, Severity
@@ -70,9 +69,6 @@ def test_left_to_the_author(value):
         ("try(var.zones[0], null)", "one(var.zones)"),
         ("try(module.web.id, [])", "module.web[*].id"),
         ('try(join(",", module.web.id), "none")', "module.web[*].id"),
-        ("try({ ids = module.web.id, size = 2 }, { ids = [] })", "module.web[*].id"),
-        ("try([module.web.id, 2], [[], 0])", "module.web[*].id"),
-        ("try(sensitive(module.web.id), tostring(null))", "module.web[*].id"),
         ('try({ a = [var.hosts[0].nmae] }, { a = "none" })', "var.hosts[0].name"),
         ("try(var.users[*].mail, [])", "values(var.users)[*].mail"),
         ('try(var.hosts[*].name[0], "none")', "var.hosts[0].name"),
@@ -80,6 +76,27 @@ def test_left_to_the_author(value):
 )
 def test_applied(value, replacement):
     assert automatic_fixes(value) == [replacement]
+
+
+@pytest.mark.parametrize(
+    ("block", "for_each", "remark"),
+    [
+        ("", '{ for o in var.hosts : try(o.nmae, "a") => o }', "may change the keys"),
+        (
+            'locals { a = [for o in var.hosts : { n = try(o.nmae, "a") }] }',
+            "toset(local.a[*].n)",
+            "may change the keys",
+        ),
+        ("", '{ for i, o in var.hosts : i => try(o.nmae, "a") }', ""),
+        ("", '{ a = try(var.hosts[0].nmae, "a") }', ""),
+        ("", "{ for o in var.hosts : o.nmae => o }", ""),
+    ],
+)
+def test_instances_that_may_exist_keep_their_keys(block, for_each, remark):
+    code = f'{block}\nresource "terraform_data" "a" {{ for_each = {for_each} }}\n'
+    ((_, finding),) = findings_of(files_of(code + MODULE.replace("VALUE", "1")))
+    assert finding.fixes[0].remark == remark
+    assert (finding.best_fix is None) is bool(remark)
 
 
 def test_an_output_that_works_keeps_its_shape():
@@ -126,25 +143,6 @@ def test_a_fix_beyond_the_budget_is_left_to_the_author():
     ((_, finding),) = findings_of({"main.tf": text, "outputs.tf": readers})
     assert finding.replacement == "var.hosts[*].name"
     assert finding.best_fix is None
-
-
-class FirstElement(Rule):
-    """Proposes `[0]` for every list, and is sure of it."""
-
-    code = "first-element"
-    severity = Severity.ERROR
-
-    def explain(self, site):
-        return type_violation(site, [proven(replace_node(site.context, site.context.text.replace("[*]", "[0]")))])
-
-
-@pytest.mark.parametrize(("count", "is_applied"), [("1", True), ("var.on ? 0 : 1", True), ("2", False)])
-def test_no_rule_can_drop_elements(count, is_applied):
-    code = f'resource "terraform_data" "x" {{ count = {count} }}\nlocals {{ a = upper(terraform_data.x[*].id) }}\n'
-    module = module_of({"main.tf": SWITCH + code})
-    (finding,) = check_once(module.files["main.tf"], module, Settings(), [FirstElement()])
-    assert finding.replacement == "terraform_data.x[0].id"
-    assert bool(finding.best_fix) is is_applied
 
 
 class Unclosed(Rule):

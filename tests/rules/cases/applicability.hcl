@@ -67,7 +67,7 @@ resource "terraform_data" "this" {
 
 output "a" { value = { ids = terraform_data.three.id } }
 #>                           ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.three[*].id`
+#> update: Use `terraform_data.three[*].id`
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
 data "other_thing" "all" { count = 1 }
@@ -152,7 +152,7 @@ resource "terraform_data" "this" { for_each = { a = { id = terraform_data.one.id
 resource "terraform_data" "this" {
   for_each = { for name in var.names : name => { ids = terraform_data.three.id } }
 #>                                                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.three[*].id`
+#> update: Use `terraform_data.three[*].id`
 #> guess: Use `terraform_data.three[0].id` (only the first)
 }
 
@@ -434,8 +434,8 @@ resource "aws_instance" "this" {
 resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 locals { a = [for name in var.names : aws_instance.maybe.tags] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.maybe` uses `count`, so it needs an index
-#> unsafe: Use `one(aws_instance.maybe[*].tags)`
-#> unsafe: Use `aws_instance.maybe[*].tags`
+#> update: Use `one(aws_instance.maybe[*].tags)`
+#> update: Use `aws_instance.maybe[*].tags`
 #> guess: Use `aws_instance.maybe[0].tags` (only the first)
 
 ### In a loop, a key may be missing unless the use clearly takes a list

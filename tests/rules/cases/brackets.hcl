@@ -34,7 +34,7 @@ locals { a = [terraform_data.site[*]] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `terraform_data.site[*]` (without the brackets)
 #>            ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 resource "aws_instance" "this" {

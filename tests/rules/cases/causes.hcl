@@ -99,7 +99,7 @@ locals {
 
 locals { a = [for ips in { a = var.hosts } : ips.name] }
 #>                                           ^^^^^^^^ error missing-splat: `ips` is a list, so it has no `name`
-#> unsafe: Use `ips[*].name`
+#> update: Use `ips[*].name`
 #> guess: Use `ips[0].name` (only the first)
 
 resource "aws_instance" "this" {
@@ -202,7 +202,6 @@ resource "other_thing" "this" {
     for_each = var.on ? [1] : []
     content { size = length(disk.value) }
 #>                          ^^^^^^^^^^ error type-mismatch: `length` takes a list, map or string, not a number
-#> guess: Use `[disk.value]` (a list of one)
   }
 }
 

@@ -103,5 +103,5 @@ locals { a = [terraform_data.three[5].id + var.names, var.hosts.name] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no instance `[5]`
 #>                                         ^^^^^^^^^ error type-mismatch: `+` can't join lists
 #>                                                    ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
-#> unsafe: Use `var.hosts[*].name`
+#> update: Use `var.hosts[*].name`
 #> guess: Use `var.hosts[0].name` (only the first)

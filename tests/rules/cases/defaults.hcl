@@ -18,10 +18,10 @@ variable "pools" { type = list(object({ taints = optional(list(string)) })) }
 locals {
   a = [for i in [0] : var.pools[i].taints[*]]
 #>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
-#> unsafe: Use `coalesce(var.pools[i].taints, [])[*]`
+#> update: Use `coalesce(var.pools[i].taints, [])[*]`
   b = [for i in [1] : var.pools[i].taints[*]]
 #>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
-#> unsafe: Use `coalesce(var.pools[i].taints, [])[*]`
+#> update: Use `coalesce(var.pools[i].taints, [])[*]`
 }
 
 variable "pools" { type = list(object({ nodes = list(object({ taints = optional(list(string)) })) })) }

@@ -12,7 +12,6 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = flatten([for t in var.teams : [for u in t.users : { zones = t.zones, team = t.name, user = u }]])
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> manual: Use `{ for o in …t.users : { zones = t.zones, team = t.name, user = u }]]) : "${o.team}/${o.user}" => o }`
 #> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.team => o }` (if it's unique)
 #> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.user => o }` (if it's unique)
 }
@@ -109,14 +108,14 @@ resource "terraform_data" "this" { for_each = var.on ? compact(terraform_data.th
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o.id }`
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
   input    = each.key
 }
 
 resource "terraform_data" "this" {
   for_each = { for o in terraform_data.three : o.id => o }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o }`
+#> manual: Use `{ for i, o in terraform_data.three : i => o }` (changes the keys)
   input    = each.key
 }
 
@@ -148,7 +147,7 @@ resource "terraform_data" "this" { for_each = [lookup({ a = sensitive({ root = "
 resource "terraform_data" "this" {
   for_each = { for o in terraform_data.three : o.id => try(var.null_object.name, "none") }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => try(var.null_object.name, "none") }`
+#> manual: Use `{ for i, o in terraform_data.three : i => try(var.null_object.name, "none") }` (changes the keys)
   input    = each["key"]
 }
 
@@ -185,7 +184,6 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o.id }`
   provisioner "local-exec" { command = "echo ${each.key}" }
   provisioner "local-exec" {
     when    = create

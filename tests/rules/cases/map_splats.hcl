@@ -30,7 +30,7 @@ locals { a = length(var.tags.*[0]) }
 
 locals { a = [for name in var.names : var.tags[*]] }
 #>                                    ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(var.tags)`
+#> update: Use `values(var.tags)`
 #> update: Use `[for o in var.tags : o]`
 
 ### A `dynamic` block for a map that may be null

@@ -151,7 +151,7 @@ resource "other_thing" "this" {
 
 output "terraform_data" { value = terraform_data.three.id }
 #>                                ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.three[*].id`
+#> update: Use `terraform_data.three[*].id`
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
 import {

@@ -155,12 +155,12 @@ locals { a = [var.labels.name, var.hosts.name] }
 #> manual: Use `var.labels[*].name`
 #> guess: Use `var.labels[0].name` (only the first)
 #>                             ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
-#> unsafe: Use `var.hosts[*].name`
+#> update: Use `var.hosts[*].name`
 #> guess: Use `var.hosts[0].name` (only the first)
 
 locals { a = [var.hosts][0].name }
 #>           ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> manual: Use `var.hosts` (without the brackets)
+#> unsafe: Use `var.hosts` (without the brackets)
 
 locals { a = flatten(var.hosts.nics) }
 #>                   ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `nics`
@@ -450,5 +450,34 @@ resource "other_thing" "this" {
 #> guess: Use `var.hosts[0].name` (only the first)
       details       = var.hosts[*].name
     }
+  }
+}
+
+### `merge` of several lists means `concat`
+locals { a = [for host in merge(var.hosts, var.hosts) : host.name] }
+#>                              ^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+#> manual: Use `concat(var.hosts, var.hosts)`
+
+### The parenthesis of `length` closes too late
+locals { a = length(regexall("^id-", var.name) > 0 ? var.name : "a") }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
+
+### The element of a switch is no value
+resource "aws_security_group" "this" {
+  dynamic "ingress" {
+    for_each = var.on ? [1] : []
+    content { cidr_blocks = ingress.value }
+#>                          ^^^^^^^^^^^^^ error type-mismatch: `cidr_blocks` takes a list, not a number
+  }
+}
+
+### `each` where the iterator is meant
+resource "aws_instance" "this" {
+  for_each = var.sites
+  dynamic "ebs_block_device" {
+    for_each = each.value.ips
+    content { snapshot_id = each.value }
+#>                          ^^^^^^^^^^ error type-mismatch: `snapshot_id` takes a string, not an object
+#> manual: Use `ebs_block_device.value`
   }
 }

@@ -155,5 +155,5 @@ resource "terraform_data" "a" {
 }
 
 output "ids" {
-  value = terraform_data.a.id[*] # becomes terraform_data.a[*].id
+  value = terraform_data.a.id[*] # advised terraform_data.a[*].id
 }
