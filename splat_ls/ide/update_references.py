@@ -29,6 +29,7 @@ from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import Binary, Call, For, IndexStep, Keyword, Number, TemplateFor, Traversal
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span, TextEdit
+from splat_ls.value.type import Kind
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +45,16 @@ class References:
     def title(self) -> str:
         number = f"all {self.total}" if self.fixed == self.total else f"{self.fixed} of {self.total}"
         return f"Update {number} references to `{self.address}`"
+
+    @property
+    def reminder(self) -> str | None:
+        """What the author still has to do after the update. The title says how many references are left."""
+        if self.address.startswith(("data.", "ephemeral.")):
+            return None  # These have no state to move.
+        return (
+            f"If the keys of `{self.address}` have changed, its existing instances need `moved` blocks. "
+            "Otherwise, they're destroyed and created again."
+        )
 
 
 def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -> References:
@@ -77,6 +88,20 @@ def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -
     # Of two fixes that overlap, only the first is applied.
     fixed = sum(set(fix.edits) <= set(edits[path]) for path in edits for fix in fixes[path] if fix)
     return References(address, total=total, fixed=fixed, edits=edits)
+
+
+def has_invalid_for_each(module: Module, address: str) -> bool:
+    """Returns whether a block's `for_each` gives no keys yet, so that nobody can tell what its references need."""
+    for _, _, placed in _own_attributes(module, address):
+        if repetition_of(placed) is not Repetition.FOR_EACH:
+            continue
+        if placed.attribute.value is None:
+            return True
+        if module.by_default.inference(placed).value.type.kind in (Kind.LIST, Kind.TUPLE):
+            return True
+        findings, _ = check_guarded(placed, module, RULES, Settings())
+        return any(finding.severity is Severity.ERROR or Topic.INSTANCES in finding.topics for finding in findings)
+    return False
 
 
 def _own_attributes(module: Module, address: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:

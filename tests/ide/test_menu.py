@@ -9,6 +9,10 @@ from tests.server.editor import Editor
 
 HOSTS = """
 variable "hosts" { type = list(object({ name = string, ips = list(string) })) }
+variable "site" {
+  type    = object({ name = string })
+  default = null
+}
 """
 
 
@@ -36,6 +40,19 @@ def menu(tmp_path):
 )
 def test_replacing_all_legacy_splats(menu, values, is_offered):
     assert any(title.startswith("Replace all") for title in menu(*values)) is is_offered
+
+
+@pytest.mark.parametrize(
+    ("value", "titles"),
+    [
+        ("var.hosts[$0*].name", ["Convert to a `for` expression"]),
+        ("var.site[$0*]", ["Convert to a null check"]),
+        ("var.site[$0*].name", ["Convert to a null check"]),
+        ("try(var.site.name, null)[$0*]", []),
+    ],
+)
+def test_a_conversion_says_what_it_writes(menu, value, titles):
+    assert menu(value) == titles
 
 
 def test_replacing_all_only_counts_what_it_replaces(menu):

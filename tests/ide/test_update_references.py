@@ -32,6 +32,7 @@ FILTERED = "for_each = { for i, zone in var.zones : zone => i if zone != null }\
 HALF_KEYED = "for_each = { for i, zone in var.zones : zone => i if true }\n  input = var.zones[count.index]"
 SORTED = 'for_each = toset(["a", "b"])'
 UNORDERED = "for_each = zipmap(var.zones, var.zones)"
+TYPED_ZONES = '{\n  type = list(string)\n  default = ["b", "a"]\n}'
 BEFORE = {KEYED: COUNTED, HALF_KEYED: COUNTED, ENABLED: SWITCHED}
 
 # `X` stands for the block. Every module has these readers, and an output with one of the values below.
@@ -108,6 +109,20 @@ def test_only_offered_on_a_reference_that_it_updates(reference, is_offered):
     cursor = tree.text.index(reference)
     offered = actions("readers.tf", tree, module, check_once(tree, module, Settings(), RULES), Span(cursor, cursor))
     assert any(action.title.startswith("Update ") for action in offered) is is_offered
+
+
+@pytest.mark.parametrize("for_each", ["var.zones", "toset(var.zones", "toset(1)"])
+def test_waits_until_for_each_is_valid(for_each):
+    module = module_of(files_with(f"for_each = {for_each}", "X[*].id"))
+    assert actions("main.tf", module.files["main.tf"], module, [], Span(0, 0)) == []
+
+
+@pytest.mark.parametrize("value", ["X[*].input", "X[0].input", "element(X, 0)"])
+def test_toset_is_offered_before_the_references_are_updated(value):
+    files = files_with("for_each = var.zones", value)
+    files["main.tf"] = files["main.tf"].replace('{ default = ["c", "a", "b"] }', TYPED_ZONES)
+    ((_, finding),) = findings_of(files)
+    assert finding.replacement == "toset(var.zones)"
 
 
 def test_a_filter_is_kept():
