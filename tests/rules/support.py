@@ -5,18 +5,20 @@ from __future__ import annotations
 import re
 
 from splat_ls.lint.checker import check_once
+from splat_ls.lint.finding import Finding
+from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree
 from tests.module.support import module_of
 
 
-def files_of(text):
+def files_of(text: str) -> dict[str, str]:
     main, *others = re.split(r"^#- (.+)\n", text, flags=re.MULTILINE)
     return {"main.tf": main, **dict(zip(others[::2], others[1::2], strict=True))}
 
 
-def findings_of(files, rule=None, path="main.tf"):
+def findings_of(files: dict[str, str], rule: Rule | None = None, path: str = "main.tf") -> list[tuple[int, Finding]]:
     """Returns the findings of one file, each after its line, counted from 0. `rule` is turned on if it's off."""
     module = module_of(files)
     tree = module.files.get(path) or Tree.of(files[path])
