@@ -50,7 +50,9 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         else:
             yield fix  # `members` may be something else than `member`, and `gid` than `uid`.
     elif site.iterator:
-        yield proven(replace_node(context, f"{site.iterator}.value{steps}"))  # The element's type is unknown.
+        # The element's type is unknown. In `each.valuee` and `disk.size.value`, the author did try to write `value`.
+        fix = replace_node(context, f"{site.iterator}.value{steps}")
+        yield fix if ".value" in steps else proven(fix)
 
 
 def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:

@@ -190,3 +190,13 @@ def test_a_local_is_not_edited_if_an_override_file_replaces_it(use):
     ((_, finding),) = findings_of(files, path=use)
     assert finding.fix_elsewhere is None
     assert finding.replacement == "flatten(local.users)"
+
+
+def test_brackets_in_a_local_are_not_flattened_at_a_use():
+    files = {
+        "locals.tf": 'variable "ids" { type = list(string) }\nlocals { ids = [var.ids, var.ids] }\n',
+        "main.tf": 'output "a" { value = join(",", local.ids) }\n',
+    }
+    ((_, finding),) = findings_of(files)
+    assert finding.replacement == "flatten(local.ids)"
+    assert finding.best_fix is None

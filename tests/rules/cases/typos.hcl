@@ -99,3 +99,13 @@ locals { a = [for pool in var.pools : [for host in pool.hosts : host.nam]] }
 ### An element of unknown type may lack the attribute
 locals { a = [for item in var.any : [for host in var.hosts : host.size]] }
 #>                                                           ^^^^^^^^^ warning unknown-attribute: The elements have no `size`
+
+### The author did write `value`, so another one may not be meant
+resource "terraform_data" "this" {
+  for_each = var.any
+  input    = [each.size.value, each.size]
+#>            ^^^^^^^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> manual: Use `each.value.size.value`
+#>                             ^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> unsafe: Use `each.value.size`
+}
