@@ -26,7 +26,17 @@ s = "x"
 WITHOUT_SIGNATURE = {"can", "list", "map", "type"}
 """`can` doesn't take a value. The others don't exist any more, or only in the console."""
 
-KIND_UNKNOWN = {"ephemeralasnull", "list", "map", "merge", "regex", "templatefile", "type", "yamldecode"}
+KIND_UNKNOWN = {
+    "ephemeralasnull",
+    "list",
+    "map",
+    "merge",
+    "regex",
+    "templatefile",
+    "templatestring",
+    "type",
+    "yamldecode",
+}
 
 
 @pytest.mark.parametrize("name", FUNCTIONS)
