@@ -80,6 +80,8 @@ def describe(site: ErrorSite) -> str:
         return _describe_mismatch(site)
     operand = as_code(site.context.one_line_of())
     match failure.kind, node:
+        case FailureKind.COUNT, Call() as call:
+            return _describe_count(call)
         case FailureKind.EMPTY, Call(name=name) if failure.operand is node:
             return f"All arguments of `{name}` are empty"
         case FailureKind.EMPTY, _:
@@ -128,6 +130,18 @@ def _noun(type_: Type) -> str:
     nouns = sorted({_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds})
     *others, last = nouns or ["value"]
     return f"{', '.join(others)} or {last}" if others else str(last)
+
+
+def _describe_count(call: Call) -> str:
+    """Returns the sentence for a call with too few or too many arguments."""
+    known = signature(call.name)
+    assert known
+    if known.parameters_for(len(call.arguments)) is not None:
+        return f"`{call.name}` has too few values for its format string"
+    needed = len(known.parameters)
+    at_least = "at least " if known.rest else ""
+    noun = "argument" if needed == 1 else "arguments"
+    return f"`{call.name}` takes {at_least}{needed} {noun}, not {len(call.arguments)}"
 
 
 def _describe_step(site: ErrorSite) -> str:

@@ -18,3 +18,32 @@ locals { a = [for row in templatestring(var.any, { rows = [1] }) : row] }
 
 ### Terraform 1.16 can search for null
 locals { a = contains(var.names[*], null) }
+
+### The number of arguments
+locals { a = [for host in var.hosts : replace(host.name, "-")] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `replace` takes 3 arguments, not 2
+
+locals { a = upper(var.hosts[0].name, "a") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes 1 argument, not 2
+
+locals { a = lookup(var.hosts[0]) }
+#>           ^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `lookup` takes at least 2 arguments, not 1
+
+locals { a = try(upper(var.hosts[0].name, "a"), "") }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes 1 argument, not 2 (the fallback always wins)
+
+locals { a = [cidrsubnet(var.any[*]...), upper(var.names...), replace(var.name, ["-", "_"]...)] }
+
+locals { a = [provider::other::upper(var.names[0], "a"), newer(var.names[0])] }
+
+### The values of `format`
+locals { a = [for host in var.hosts : format("%s-%s", host.name)] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `format` has too few values for its format string
+
+locals { a = format("%[2]s-%s", var.names[0], "b") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` has too few values for its format string
+
+locals { a = formatlist("%s:%d", var.hosts[*].name) }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `formatlist` has too few values for its format string
+
+locals { a = [format("%s-%[1]s 100%%s", var.names[0]), format("%s%s%s", var.names...), formatlist("%s-%s", [])] }
