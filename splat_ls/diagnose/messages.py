@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Sequence
 from itertools import takewhile
-from typing import Final
+from typing import Final, NamedTuple
 
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
@@ -16,8 +16,11 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     Binary,
     Call,
+    Conditional,
+    Expression,
     For,
     IndexStep,
+    Keyword,
     ObjectItem,
     TemplateFor,
     Tuple,
@@ -32,6 +35,7 @@ from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
+from splat_ls.value.unify import unify
 from splat_ls.value.value import Tristate, Value
 
 _MAX_CODE: Final = 40
@@ -86,10 +90,8 @@ def describe(site: ErrorSite) -> str:
             return f"All arguments of `{name}` are empty"
         case FailureKind.EMPTY, _:
             return f"{operand} is empty"
-        case FailureKind.NULL, _ if site.context.value().members:
-            return f"{operand} contains null"
         case FailureKind.NULL, _:
-            return f"{operand} is null"
+            return _describe_null(site.context)
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
         case _, Call(name="one"):
@@ -144,6 +146,21 @@ def _describe_count(call: Call) -> str:
     return f"`{call.name}` takes {at_least}{needed} {noun}, not {len(call.arguments)}"
 
 
+def _describe_null(null: Context) -> str:
+    """Returns the sentence for an operand that's null, or has a null element."""
+    if not isinstance(null.node, Keyword):
+        operand = as_code(null.one_line_of())
+        return f"{operand} contains null" if null.value().members else f"{operand} is null"
+    if null.is_in_string:
+        return "Can't insert null into a string"
+    while isinstance(null.consumer, Conditional) and null.consumer.condition is not null.outer.node:
+        null = null.outer.parent  # `for_each = var.on ? [1] : null`
+    requirement = _requirement(null)
+    if requirement.endswith(" takes"):
+        return f"{requirement.removesuffix(' takes')} doesn't take null"
+    return f"{requirement.removesuffix(' must be')} can't be null"
+
+
 def _describe_step(site: ErrorSite) -> str:
     """Returns the sentence for an attribute or index that a value doesn't have."""
     failure = site.failure
@@ -155,12 +172,16 @@ def _describe_step(site: ErrorSite) -> str:
     if site.iterator:
         return f"{subject} only has `key` and `value`"
     if failure.kind is FailureKind.NULL:
+        if path == "null":
+            return f"Can't read {step} of null"
         return f"{subject or 'An element'} is null"
+    if site.name and (call := _module_call(site)):
+        return f"{as_code(call)} has no output {step}"
     if site.kind is ErrorKind.SPLAT_INDEX:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
-    if failure.actual.length == 0:
+    if failure.actual.length == 0 and (subject or not site.name):
         return f"{subject or 'Each element'} is empty"
     is_loop_variable = at == 0 and isinstance(node.source, Variable)
     if subject and not is_loop_variable:
@@ -173,6 +194,15 @@ def _describe_step(site: ErrorSite) -> str:
     if is_mixed or not failure.is_uniform:
         return f"An element has no {step}"
     return f"The elements have no {step}"
+
+
+def _module_call(site: ErrorSite) -> str | None:
+    """Returns the address of a module call if the failing step reads one of its instances, not one of its outputs."""
+    actual = site.failure.actual
+    call = site.context.module.declaration(actual.origin)
+    if call and call.block.type == "module" and site.failure.kind is FailureKind.ATTRIBUTE and not actual.instances:
+        return actual.origin
+    return None
 
 
 def _path_before_step(site: ErrorSite) -> str:
@@ -192,17 +222,9 @@ def _describe_mismatch(site: ErrorSite) -> str:
         function = context.text.partition("(")[0].strip()
         return f"The arguments of `{function}` have different types"
 
-    may_have_tfvars = context.module.by_default is context.module
-
-    def may_name_keys(value: Value) -> bool:
-        is_declared = failure.demand is Demand.ATTRIBUTE  # Then the name comes from the expected type.
-        return is_declared or may_show(value, Detail.KEYS, from_tfvars=may_have_tfvars)
-
-    expected, actual = _contrast(failure.expected, failure.actual, may_name_keys)
     if failure.demand is Demand.OTHER_RESULT:
-        if actual == expected:
-            return "The results have different types"
-        return f"One result is {actual}, the other {expected}"
+        return _describe_results(site)
+    expected, actual = _contrast(failure.expected, failure.actual)
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
     if is_assigned_block(context):
@@ -219,9 +241,41 @@ def _describe_mismatch(site: ErrorSite) -> str:
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
             expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
+    is_declared = failure.demand is Demand.ATTRIBUTE  # Otherwise, the expected type may be that of a secret value.
+    if is_declared and (difference := _difference(failure.expected, failure.actual)):
+        subject = _requirement(context).removesuffix(" takes").removesuffix(" must be")
+        return f"{subject} needs {as_code(difference.path)} to be {difference.expected}, not {difference.actual}"
     if actual == expected:
-        return f"{_requirement(context)} {expected} of another type"  # The difference is too deep to name.
+        return f"{_requirement(context)} {expected} of another type"
     return f"{_requirement(context)} {expected}, not {actual}"
+
+
+def _describe_results(site: ErrorSite) -> str:
+    """Returns the sentence for the results of a conditional that have no type in common."""
+    failure = site.failure
+    assert failure.expected
+    node = failure.node
+    if (
+        isinstance(node, Conditional)
+        and _may_name_keys(site.context, node.yes)
+        and _may_name_keys(site.context, node.no)
+    ):
+        if difference := _difference(failure.expected, failure.actual):
+            path = as_code(difference.path)
+            return f"{path} is {difference.actual} in one result, but {difference.expected} in the other"
+        if unshared := _unshared_attribute(failure.expected, failure.actual.type):
+            name = unshared.removeprefix("[*]").removeprefix(".")
+            return f"Only one result has {as_code(name)}, so their types differ"
+    expected, actual = _contrast(failure.expected, failure.actual)
+    if actual == expected:
+        return "The results have different types"
+    return f"One result is {actual}, the other {expected}"
+
+
+def _may_name_keys(context: Context, node: Expression) -> bool:
+    """Returns whether a message may show the keys at any depth of a node's value."""
+    may_have_tfvars = context.module.by_default is context.module
+    return may_show(context.value(node), Detail.TYPE, from_tfvars=may_have_tfvars)
 
 
 def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
@@ -264,7 +318,7 @@ def _requirement(context: Context) -> str:
     return "A condition must be"
 
 
-def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bool]) -> tuple[str, str]:
+def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
     """Returns the expected and the actual type, just deep enough to show the difference."""
     wanted = a_kind(expected)
     given = a_kind(actual.type)
@@ -273,18 +327,70 @@ def _contrast(expected: Type, actual: Value, may_name_keys: Callable[[Value], bo
     if name := missing_attribute(actual, expected):
         return f"{wanted} with {as_code(name)}", f"{given} without it"
 
-    members = actual.members or (actual.each,)
-    keys = actual.names or range(len(members))
-    for key, member in zip(keys, members, strict=True):
-        if fit(member, expected.member(key)) is Fit.POSSIBLE:
-            continue
-        inner_wanted, inner_given = _contrast(expected.member(key), actual.inherited(member), may_name_keys)
-        if expected.attributes and may_name_keys(actual):
-            return f"{wanted} with {inner_wanted} as {as_code(str(key))}", f"{given} with {inner_given}"
+    if misfit := _misfit(expected, actual):
+        key, member = misfit
+        inner_wanted, inner_given = _contrast(expected.member(key), member)
         if actual.is_map:
             given = wanted  # An object converts to a map, so that isn't the difference.
         return f"{wanted} of {_plural(inner_wanted)}", f"{given} of {_plural(inner_given)}"
     return wanted, given
+
+
+class _Difference(NamedTuple):
+    """An attribute inside a value, such as `disks[*].size`, with its expected and its actual type."""
+
+    path: str
+    expected: str
+    actual: str
+
+
+def _difference(expected: Type, actual: Value) -> _Difference | None:
+    """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
+
+    Its path only has names from the expected type, so the keys of a map are left out.
+    """
+    found = None
+    path = ""
+    while _is_same_collection(expected, actual.type) and not missing_attribute(actual, expected):
+        misfit = _misfit(expected, actual)
+        if misfit is None:
+            break
+        key, actual = misfit
+        is_attribute = expected.attributes is not None
+        expected = expected.member(key)
+        if is_attribute:
+            path += f".{key}"
+            wanted, given = _contrast(expected, actual)
+            found = _Difference(path.removeprefix("."), wanted, given) if wanted != given else None
+        elif path:
+            path += "[*]"
+    return found
+
+
+def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
+    """Returns the first member that doesn't fit its expected type, after its key."""
+    members = actual.members or (actual.each,)
+    keys: Sequence[str | int] = actual.names or range(len(members))
+    for key, member in zip(keys, members, strict=True):
+        if fit(member, expected.member(key)) is not Fit.POSSIBLE:
+            return key, actual.inherited(member)
+    return None
+
+
+def _unshared_attribute(first: Type, second: Type) -> str | None:
+    """Returns the path of an attribute that keeps two types from unifying, because only one of them has it."""
+    if unify([first, second]) is not None:
+        return None
+    if first.attributes is not None and second.attributes is not None:
+        if unshared := first.attributes.keys() ^ second.attributes.keys():
+            return f".{min(unshared)}"
+        for name, member in first.attributes.items():
+            if path := _unshared_attribute(member, second.attributes[name]):
+                return f".{name}{path}"
+    elif first.kinds & SEQUENCES and second.kinds & SEQUENCES:
+        path = _unshared_attribute(first.member(0), second.member(0))
+        return path and f"[*]{path}"
+    return None
 
 
 def _plural(phrase: str) -> str:

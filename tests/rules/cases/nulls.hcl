@@ -17,3 +17,31 @@ resource "terraform_data" "a" { count = can(terraform_data.one[0].id) ? 0 : 1 }
 resource "terraform_data" "a" { count = can(terraform_data.single.input) ? 0 : 1 }
 
 resource "terraform_data" "a" { count = can(terraform_data.off[0].id) ? 0 : 1 }
+
+### Null in `for_each`
+resource "terraform_data" "a" { for_each = null }
+#>                                         ^^^^ error type-mismatch: `for_each` doesn't take null
+
+resource "terraform_data" "a" { for_each = toset(["a", null]) }
+#>                                         ^^^^^^^^^^^^^^^^^^ error type-mismatch: `toset(["a", null])` contains null
+
+resource "terraform_data" "a" { for_each = { a = null } }
+
+resource "other_thing" "a" {
+  dynamic "disk" { for_each = toset(["a", null]) }
+}
+
+resource "other_thing" "a" {
+  count = var.on ? 1 : 0
+  dynamic "disk" { for_each = var.on ? [1] : null }
+}
+
+### A `null` that's written out
+locals { a = upper(null) }
+#>                 ^^^^ error type-mismatch: `upper` doesn't take null
+
+locals { a = "${var.names[0]}-${null}" }
+#>                              ^^^^ error type-mismatch: Can't insert null into a string
+
+locals { a = null ? var.names[0] : "" }
+#>           ^^^^ error type-mismatch: A condition can't be null
