@@ -1,0 +1,181 @@
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator
+from dataclasses import replace
+from typing import Final
+
+from splat_ls.diagnose.messages import as_code
+from splat_ls.fixes.fix import Fix, manual
+from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.intent.typos import similar_attribute
+from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.settings import Severity
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.definitions import through_locals
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, key_name
+from splat_ls.text.span import TextEdit
+from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
+from splat_ls.value.value import unknown_value
+
+_MAX_NESTING: Final = 4
+"""How many levels of lists are searched in the argument of `flatten`."""
+
+
+class IgnoredAttribute(Rule):
+    """Attribute that a module's variable silently drops.
+
+    The engine removes every attribute that the variable's type doesn't have. If you misspell an optional attribute,
+    the plan succeeds and the module uses the default:
+
+        module "queue" {
+          source = "./queue"    # object({ name = string, encrypted = optional(bool, false) })
+          queue  = { name = "mail", encryptd = true }
+        }
+
+    Correct the name, or remove the attribute. A corrected name changes what's deployed, so `fix` leaves it to you.
+
+    Only keys that are written in the argument are reported. A local may have other readers, so its keys are only
+    reported if they're one typo away from an attribute that isn't set.
+    """
+
+    code = "ignored-attribute"
+    severity = Severity.WARNING
+    summary = "Attribute that a module's variable silently drops"
+    examples = """
+variable "wide" {
+  type = map(object({ owner = string, budget = number }))
+}
+
+locals {
+  typo   = { mail = { owner = "post", encrpyted = true } }
+  shared = { mail = { owner = "post", region = "north" } }
+  both   = { mail = { owner = "post", retries = 1, retrier = "cron" } }
+}
+
+module "written" {
+  source = "./queues"
+  queues = {
+    a = { owner = "post", encryptd = true }                   # ignored-attribute: encrypted
+    b = { owner = "post", alarms = { depth = 1 } }            # ignored-attribute: alarm
+    c = { owner = "post", alarm = { retries = 1 } }           # ignored-attribute
+    d = merge(var.wide["d"], { attempts = 9 })                # ignored-attribute
+    e = { owner = "post", labels = { encryptd = "no" } }
+    f = { owner = "post", alarm = { low = { depth = 1 } }["low"] }
+    g = var.wide["g"]
+  }
+}
+
+module "loop" {
+  source = "./queues"
+  queues = { for row in [{ team = "post" }] : row.team => { owner = row.team, size = 1 } }  # ignored-attribute
+}
+
+module "typo" {
+  source = "./queues"
+  queues = local.typo                                         # ignored-attribute
+}
+
+module "wider" {
+  source = "./queues"
+  queues = merge(local.shared, local.both, var.wide)
+}
+#- queues/main.tf
+variable "queues" {
+  type = map(object({
+    owner     = string
+    encrypted = optional(bool, false)
+    retries   = optional(number, 3)
+    labels    = optional(map(string), {})
+    alarm     = optional(object({ depth = optional(number, 100) }))
+  }))
+}
+"""
+
+    def check(self, attribute: AttributeContext) -> Iterator[Violation]:
+        child = attribute.child
+        variable = child.declaration(attribute.child_variable) if child else None
+        if variable is None or variable.typed is None:
+            return
+        typos: dict[str, str] = {}
+        for literal, type_ in _object_literals(attribute.root, variable.typed.type, seen=set()):
+            for key, name, meant in _ignored_keys(literal, type_):
+                if literal.attribute.identity == attribute.identity:
+                    yield _in_argument(literal, key, name, meant)
+                elif meant:
+                    typos[name] = meant
+        for name, meant in typos.items():
+            message = f"The module ignores {as_code(name)}, which may be a typo for {as_code(meant)}"
+            yield Violation(attribute.root, message, span=attribute.root.short_span)
+
+
+def _in_argument(literal: Context, key: Expression, name: str, meant: str | None) -> Violation:
+    message = f"The type of {as_code(literal.placed.attribute.name)} has no {as_code(name)} here, so it's ignored"
+    span = literal.span(key)
+    rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
+    return Violation(literal, message, fixes=[manual(rename)], span=span)
+
+
+def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[Expression, str, str | None]]:
+    """Yields each key that an object type lacks, with its name and the attribute that it may be a typo for."""
+    assert isinstance(literal.node, Object)
+    declared = type_.attributes or {}
+    keys = {key_name(item): item.key for item in literal.node.items}
+    unset = {name: member for name, member in declared.items() if name not in keys}
+    for name, key in keys.items():
+        if name is None or name in declared:
+            continue
+        meant = similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
+        if meant in type_.required:
+            continue  # `{ ownr = "post" }` lacks `owner`, which is a `type-mismatch`.
+        yield key, name, meant
+
+
+def _object_literals(context: Context, type_: Type, seen: set[Hashable]) -> Iterator[tuple[Context, Type]]:
+    """Yields the object literals that become a part of a value, each with the object type that it's converted to."""
+    if not _has_object(type_):
+        return
+    context = through_locals(context)
+    visit = (context.identity, type_)
+    if visit in seen:
+        return  # Locals can be used many times, or refer to each other.
+    seen.add(visit)
+    if isinstance(context.node, Object) and type_.attributes is not None:
+        yield context, type_
+    for part, expected in _parts(context, type_):
+        yield from _object_literals(context.attribute.context_of(part), expected, seen)
+
+
+def _parts(context: Context, type_: Type) -> list[tuple[Expression, Type]]:
+    """Returns the expressions that a node passes on, each with the type that it's converted to."""
+    match context.node:
+        case Object(items=items) if type_.kind in MAPS:
+            return [(item.value, type_.member(key_name(item))) for item in items]
+        case Tuple(items=items) if type_.kind in SEQUENCES:
+            return [(item, type_.member(position)) for position, item in enumerate(items)]
+        case For(braces=True, body=body, grouping=grouping) if type_.kind is Kind.MAP and type_.element:
+            return [(body, type_.element.member(None) if grouping else type_.element)]
+        case For(braces=False, body=body) if type_.kind in SEQUENCES:
+            return [(body, type_.member(None))]
+        case Conditional(yes=yes, no=no):
+            return [(yes, type_), (no, type_)]
+        case Call(name=name, arguments=(nested,)) if has_trait(name, Trait.FLATTENS):
+            # Each object is at one of these depths: `flatten([{ … }, [for … : { … }]])`.
+            return [(nested, _in_lists(type_, depth)) for depth in range(_MAX_NESTING)]
+        case Call(name="values", arguments=(mapping,)):
+            return [(mapping, Type(Kind.MAP, type_.element))]
+        case Call(name=name, arguments=(*first, last), expand=expand) if has_trait(name, Trait.KEEPS_ELEMENTS):
+            last_type = Type(Kind.LIST, type_) if expand else type_
+            return [*((argument, type_) for argument in first), (last, last_type)]
+    return []
+
+
+def _has_object(type_: Type) -> bool:
+    if type_.element:
+        return _has_object(type_.element)
+    return type_.attributes is not None or any(map(_has_object, type_.items or ()))
+
+
+def _in_lists(type_: Type, depth: int) -> Type:
+    for _ in range(depth):
+        type_ = Type(Kind.LIST, type_)
+    return type_
