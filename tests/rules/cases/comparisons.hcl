@@ -88,7 +88,7 @@ locals { a = var.names + var.hosts[*].nmae }
 
 ### A null and a list are separate mistakes
 locals { a = null + 1 + var.names }
-#>           ^^^^ error type-mismatch: `null` is null
+#>           ^^^^ error type-mismatch: `+` doesn't take null
 #>                      ^^^^^^^^^ error type-mismatch: `+` can't join lists
 
 ### A term that lacks its splat is meant as a list

@@ -28,7 +28,7 @@ locals { a = "id-${(terraform_data.three[*].id)[5]}" }
 
 ### A value of the wrong type
 locals { a = var.on ? { a = [1] } : { b = { c = 1 } } }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: Only one result has `a`, so their types differ
 
 locals { a = var.on + 1 }
 #>           ^^^^^^ error type-mismatch: `+` takes a number, not a bool
@@ -73,7 +73,7 @@ resource "aws_instance" "this" { security_groups = { for host in var.hosts : hos
 module "child" {
   source = "./child"
   host   = sensitive(var.host)
-#>         ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `host` takes an object with a list as `port`, not an object with a number
+#>         ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `host` needs `port` to be a list, not a number
 }
 #- child/main.tf
 variable "host" { type = object({ name = string, port = list(number) })  }
@@ -90,7 +90,7 @@ variable "host" { type = object({ name = string, zone = string }) }
 module "child" {
   source = "./child"
   host   = var.host
-#>         ^^^^^^^^ error type-mismatch: `host` takes an object with a list as `port`, not an object with a number
+#>         ^^^^^^^^ error type-mismatch: `host` needs `port` to be a list, not a number
 }
 #- child/main.tf
 variable "host" { type = object({ name = string, port = list(number) }) }
@@ -216,7 +216,7 @@ resource "aws_instance" "this" { tags = local.tags }
 
 ### The attribute that differs is named, unless it's secret
 locals { a = var.on ? { port = 80 } : { port = [80] } }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object with a number, the other an object with a list as `port`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `port` is a number in one result, but a list in the other
 
 locals { a = var.on ? sensitive({ port = 80 }) : sensitive({ port = [80] }) }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is an object of numbers, the other an object of lists

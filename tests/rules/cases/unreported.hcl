@@ -103,6 +103,7 @@ resource "terraform_data" "this" {
 }
 
 locals { a = contains(var.hosts[*].name) }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `contains` takes 2 arguments, not 1
 
 ### These fail with the defaults, but read nothing that a switch or a null collection decides
 variable "env" { default = "dev" }
