@@ -34,6 +34,8 @@ def findings(text: str) -> list[tuple[int, str]]:
         ("a = 1\n\nb = {\n  c = var.a.*.id\n}\nvar.a.0\n", [(3, "legacy-splat"), (5, "legacy-index")]),
         ('variable "a" { type = map(object({ id = string })) }\nvar.a[*].id', [(1, "map-splat")]),
         ('for_each = ["a"]', [(0, "for-each-list")]),
+        ("for_each = var.setting[*]\nvar.a.0", [(1, "legacy-index")]),
+        ('variable "a" { type = list(object({ id = string })) }\nfor_each = var.a[*].id', [(1, "for-each-list")]),
         ("a = <<END\n}\nEND\nb = [1 2]\nc = var.a.0", [(3, "syntax"), (4, "legacy-index")]),
     ],
 )

@@ -64,11 +64,11 @@ class PastedText:
         self._module_lines: list[int] = []
         for number, line in enumerate(text.split("\n")):
             if number in openers:
-                module.append(openers[number])
+                module += openers[number].split("\n")
             self._module_lines.append(len(module))
             module.append(line)
             if number in closers:
-                module.append(closers[number])
+                module += closers[number].split("\n")
         self.module = "\n".join(module)
 
     def module_line(self, page_line: int) -> int:
@@ -151,8 +151,12 @@ def _wrapper(tokens: list[Token], name: str) -> tuple[str, str]:
     """Returns the lines to put before and after a fragment."""
     if not _is_attribute(tokens):
         return f"locals {{ {name} = (", ") }"
+    resource = f'resource "terraform_data" "{name}" {{'
+    if tokens[0].text == "for_each" and "".join(token.text for token in tokens).endswith("[*]"):
+        # `for_each = var.setting[*]` is the idiom for an optional block, and only a `dynamic` one takes a list.
+        return f'{resource}\ndynamic "block" {{', "}\n}"
     if tokens[0].text in ("count", "for_each"):
-        return f'resource "terraform_data" "{name}" {{', "}"
+        return resource, "}"
     return "locals {", "}"
 
 
