@@ -66,6 +66,11 @@ test("a finding is explained, and a click applies a fix", async () => {
   await page.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
+test("a legacy splat that fails shows what it means, and what was probably meant", async () => {
+  await editorOf(page).fill('hosts = [{ nics = [{ ip = "a" }] }]\nips = local.hosts.*.nics[0].ip');
+  await page.locator("#here", { hasText: /It means\[for o in local.hosts : o.nics\]\[0\].ipProbably meant\[for o in local.hosts : o.nics\[0\].ip\]/ }).waitFor();
+});
+
 test("attributes are completed", async () => {
   await editorOf(page).fill('resource "aws_instance" "web" {\n  count = 2\n}\n\nlocals {\n}');
   await page.locator(".cm-line", { hasText: "locals {" }).click();

@@ -13,7 +13,7 @@ const SHOWN_FINDINGS = 100;
 
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
-const RESULT = /^(?<label>Type|Value|By default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5)$/s;
+const RESULT = /^(?<label>Type|Type by default|Value|By default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5)$/s;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -75,11 +75,12 @@ interface Range {
   to: number;
 }
 
-/** A hover. If its sentence ends in a colon, the code isn't the same, but what was probably meant. */
+/** A hover. `code` does the same as the expression, and `repair` is what was probably meant. */
 interface Meaning {
   range?: Range;
   sentence?: string;
   code?: string;
+  repair?: string;
   results?: { label: string; text: string }[];
 }
 
@@ -93,13 +94,14 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   }
   const parts = (hover.contents as MarkupContent).value.split("\n\n");
   const sentence = parts.find((part) => !CODE_BLOCK.test(part) && !RESULT.test(part));
-  const code = parts.map((part) => CODE_BLOCK.exec(part)?.[2]).find(Boolean);
+  const blocks = parts.flatMap((part) => CODE_BLOCK.exec(part)?.[2] ?? []);
+  const repair = parts.some((part) => part.endsWith("Probably meant:")) ? blocks.pop() : undefined;
   const results = parts.flatMap((part) => {
     const found = RESULT.exec(part)?.groups;
     return found ? [{ label: found.label!, text: found.line ?? found.lines! }] : [];
   });
   const { start, end } = hover.range!;
-  return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, code, results };
+  return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, code: blocks[0], repair, results };
 }
 
 function askActions(view: EditorView, offset: number): Promise<CodeAction[]> {
@@ -128,7 +130,7 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
 }
 
 /** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
-function* explanation({ sentence = "", code, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
+function* explanation({ sentence = "", code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
   const isSame = !sentence.endsWith(":");
   const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
   const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
@@ -142,9 +144,14 @@ function* explanation({ sentence = "", code, results = [] }: Meaning, view: Edit
     yield element("h2", "", label);
     yield element("pre", "", colored(text));
   }
-  if (code !== undefined && (isSame ? !isWrong : fixes.length === 0)) {
-    yield element("h2", "", sentence.endsWith("Probably meant:") ? "Probably meant" : "The same as");
+  if (code !== undefined && !(isSame && isWrong)) {
+    yield element("h2", "", isSame ? "The same as" : "It means");
     yield element("pre", "", colored(code));
+  }
+  // A fix's button shows the repair, too. But next to what a legacy splat means, its `for` shows the difference.
+  if (repair !== undefined && (code !== undefined || fixes.length === 0)) {
+    yield element("h2", "", "Probably meant");
+    yield element("pre", "", colored(repair));
   }
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
     if (group.length > 0) {

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 
 from splat_ls.ide.explain.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.explain.loop_sentence import loop_sentence
-from splat_ls.ide.explain.mistake import find_caveat, find_mistake
+from splat_ls.ide.explain.mistake import Mistake, find_caveat, find_mistake
 from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
 from splat_ls.semantic.context import Context
@@ -24,12 +24,18 @@ class Explanation:
     """The content of a hover, or of `explain`.
 
     `sentence` has code in backticks, and may be empty. If it ends in a colon, it announces `equivalent`, such as a fix.
+    `repair` is what was probably meant, if `equivalent` is what a failing legacy splat really means.
     """
 
     sentence: str = ""
     equivalent: str | None = None
     shape: Shape = field(default_factory=Shape)
     is_mistake: bool = False
+    repair: str | None = None
+
+    @classmethod
+    def of_mistake(cls, mistake: Mistake) -> Explanation:
+        return cls(mistake.sentence, equivalent=mistake.code, is_mistake=True, repair=mistake.repair)
 
     @property
     def is_empty(self) -> bool:
@@ -42,7 +48,7 @@ def explain(context: Context) -> Explanation | None:
     if explanation is None:
         return None
     if mistake := find_mistake(context):
-        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+        return Explanation.of_mistake(mistake)
     if caveat := find_caveat(context):
         explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
     shape = shape_of(context)

@@ -26,6 +26,8 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
         page.paragraphs.append(explanation.sentence)
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
+    if explanation.repair:
+        page.paragraphs += ["Probably meant:", page.block(visible(one_line(explanation.repair)))]
     if shape.type and not _is_type_evident(shape):
         page.add("Type", shape.type, height=_type_height(shape, page.room))
     if shape.value:

@@ -35,6 +35,8 @@ class Mistake:
 
     sentence: str
     code: str | None = None
+    repair: str | None = None
+    """What was probably meant, if `code` is what a legacy splat really means."""
     finding: Finding | None = None
     """The warning or error that reports it."""
 
@@ -113,13 +115,14 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
     if fails:
         sentence = f"Fails: {as_clause(sentence)}"
 
+    repair = _as_for(subject, finding.fixes[0]) if finding.fixes else None
     if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
         loop = to_for(subject.node, subject.source_text, subject.scope)
-        return Mistake(f"{sentence}, like this:", code=loop, finding=finding)
-    if not finding.fixes:
+        return Mistake(f"{sentence}. It means:", code=loop, repair=repair, finding=finding)
+    if repair is None:
         return Mistake(sentence, finding=finding)
-    return Mistake(f"{sentence}. Probably meant:", code=_as_for(subject, finding.fixes[0]), finding=finding)
+    return Mistake(f"{sentence}. Probably meant:", code=repair, finding=finding)
 
 
 def _map_sentence(splat: Splat, *, fails: bool) -> str:

@@ -31,7 +31,7 @@ def explain_count(count: Context) -> Explanation | None:
 def explain_for_each(for_each: Context) -> Explanation:
     """Returns the keys of a block's instances, or else what it has an instance for."""
     if mistake := find_for_each_mistake(for_each):
-        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+        return Explanation.of_mistake(mistake)
     if keys := instance_keys(for_each):
         return Explanation("The keys of the instances", shape=keys)
     return _explain_repeated("instance", for_each)
@@ -47,7 +47,7 @@ def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
     """Returns what a `%{ for }` repeats its text for, and how often."""
     source = context.inside(loop.source).unwrapped
     if mistake := find_mistake(context):
-        return Explanation(mistake.sentence, equivalent=mistake.code, is_mistake=True)
+        return Explanation.of_mistake(mistake)
     sentence = f"The text up to `endfor`, once for {each_element_of(source)}"
     if count := public_length(source.value()):
         return Explanation(f"{sentence} ({count} in all)")

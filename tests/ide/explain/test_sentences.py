@@ -95,7 +95,7 @@ var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
 var.hosts[*].nope                        # Fails: the elements have no `nope`
 var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
 var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
-var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element, like this:
+var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
 var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
 local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`
