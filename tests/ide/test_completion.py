@@ -18,12 +18,19 @@ resource "aws_subnet" "private" { for_each = toset(["a", "b"]) }
 resource "aws_unheard_of" "new" { count = 2 }
 resource "unheardof_thing" "x" { count = 2 }
 data "aws_availability_zones" "all" { count = 2 }
+module "app" { source = "./app" }
+locals {
+  literal = { size = 1 }
+  merged  = merge(local.literal, { zone = var.any })
+  by_name = { for pool in var.pools : pool.node-pool => { size = 1 } }
+}
 """
+APP = 'output "site" { value = { url = "a" } }'
 
 
 def completion(text: str) -> tuple[str, Completion | None]:
     text, offset = MODULE + text.replace("$0", ""), len(MODULE) + text.index("$0")
-    return text, complete(Tree.of(text), module_of(text), offset)
+    return text, complete(Tree.of(text), module_of({"main.tf": text, "app/main.tf": APP}), offset)
 
 
 def offered(value: str) -> list[str]:
@@ -35,6 +42,11 @@ def offered(value: str) -> list[str]:
     ("value", "some"),
     [
         ("var.pools[*].$0", ["labels map(string)", "node-pool string", "taints list(object({ key = string }))"]),
+        ("aws_instance.web[0].$0", ["ami string"]),
+        ("one(var.pools[*]).$0", ["node-pool string"]),
+        ("local.by_name[var.any].$0", ["size number"]),
+        ("local.merged.$0", ["size number", "zone any"]),
+        ("module.app.site.$0", ["url string"]),
         ("var.pools.*.$0", ["node-pool string"]),
         ("var.pools.*.taints[0][0].$0", ["key string"]),
         ("var.pools[*].taints[*].$0", ["key string"]),
@@ -99,7 +111,10 @@ def test_the_most_used_ones_come_first() -> None:
     "value",
     [
         "aws_instance.web.$0",
-        "aws_instance.web[0].$0",
+        "local.literal.$0",
+        "local.$0",
+        "module.app.$0",
+        "one([sensitive({ secret = 1 })]).$0",
         "aws_instance.$0",
         "var.$0",
         '[{ "not a name" = 1 }][*].$0',

@@ -52,7 +52,7 @@ def explain(context: Context) -> Explanation | None:
     if caveat := find_caveat(context):
         explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
     shape = shape_of(context)
-    if explanation.sentence and is_untyped(context.value()):
+    if explanation.sentence and is_untyped(context.value()) and not shape.is_type_by_default:
         shape = replace(shape, type=None)  # The sentence says as much.
     return replace(explanation, shape=shape)
 

@@ -8,14 +8,12 @@ from splat_ls.ide.explain.explanation import Explanation
 from splat_ls.ide.explain.shape import Shape
 from splat_ls.splat.render import one_line
 from splat_ls.text.markup import code_block, code_span, visible
-from splat_ls.value.outline import Group, Outline, lay_out
+from splat_ls.value.outline import Outline, lay_out
 
 _WIDTH: Final = 76
 _HEIGHT: Final = 24
 _BLOCK_FRAME: Final = 3
 """The lines around a block: its label and two fences."""
-_VALUE_HEIGHT: Final = 8
-"""The lines that the inner levels of a type leave to a long value."""
 
 
 def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
@@ -29,7 +27,9 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
     if explanation.repair:
         page.paragraphs += ["Probably meant:", page.block(visible(one_line(explanation.repair)))]
     if shape.type and not _is_type_evident(shape):
-        page.add("Type", shape.type, height=_type_height(shape, page.room))
+        value_lines = 2 if shape.value or shape.default else 0  # At least a paragraph of one line.
+        label = "Type by default" if shape.is_type_by_default else "Type"
+        page.add(label, shape.type, height=page.room - value_lines)
     if shape.value:
         page.add("Value", shape.value, height=page.room)
     if shape.default:
@@ -38,19 +38,11 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
 
 
 def _is_type_evident(shape: Shape) -> bool:
-    """Returns whether the value is short enough to be shown whole, like `["a", "b"]`."""
-    return shape.value is not None and len(str(shape.value)) <= _WIDTH
-
-
-def _type_height(shape: Shape, room: int) -> int:
-    """Shares the lines: first the type's own attributes, then the value, then the type's inner levels."""
-    value = shape.value or shape.default
-    if value is None:
-        return room
-    room -= 2  # The value gets at least a paragraph of one line.
-    if len(str(value)) <= _WIDTH or not isinstance(shape.type, Group):
-        return room
-    return min(room, max(shape.type.height, room - _VALUE_HEIGHT))
+    """Returns whether the value is shown whole, like `["a", "b"]`, but not `[(object({ … }))]`."""
+    if shape.value is None:
+        return False
+    code = str(shape.value)
+    return len(code) <= _WIDTH and "…" not in code
 
 
 class _Page:

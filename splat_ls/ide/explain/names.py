@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from splat_ls.ide.explain.element_origin import element_origin, nonempty_branch
-from splat_ls.ide.explain.explanation import Explanation, explain
+from splat_ls.ide.explain.explanation import Explanation
+from splat_ls.ide.explain.key_sentence import key_sentence
+from splat_ls.ide.explain.local_sentence import definition_code, is_computed, local_sentence, sources_sentence
 from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.explain.shape import shape_of
 from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
@@ -13,7 +15,7 @@ from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, local_value
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import Call, For, Node, TemplateFor, Traversal, has_splat
+from splat_ls.syntax.nodes import Traversal
 from splat_ls.value.type import Kind
 
 
@@ -42,14 +44,14 @@ def explain_reference(context: Context, reference: Traversal) -> Explanation | N
 
 
 def explain_attribute(attribute: AttributeContext) -> Explanation | None:
-    """Explains the name left of an `=`: `count`, `for_each`, or a local that's built from a splat or `for`."""
+    """Explains the name left of an `=`: `count`, `for_each`, or a computed local."""
     placed = attribute.placed
     block = placed.blocks[-1]
     if placed.attribute.value is None or attribute.root.value().error:
         return None
     root = attribute.root.unwrapped
     if block.type == "locals":
-        return _explain_local(root) if _is_built_by_iteration(root) else None
+        return _explain_local(root) if is_computed(root) else None
     if block.type == "dynamic" and placed.attribute.name == "for_each":
         return explain_dynamic_block(root)
     match repetition_of(placed):
@@ -67,6 +69,8 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
+    if is_key and is_set and (sentence := key_sentence(for_each)):
+        return Explanation(sentence, shape=shape_of(context))
     if is_set or not is_key:
         return _explain_element(context, for_each, path=equivalent_steps(reference, context.source_text, start=1))
     # Only a `dynamic` block can go over a list by position.
@@ -75,10 +79,9 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
 
 def _explain_key(context: Context, collection: Context, noun: str) -> Explanation:
     shape = shape_of(context)
+    if collection.value().is_map and (sentence := key_sentence(collection)):
+        return Explanation(sentence, shape=shape)
     collection = nonempty_branch(collection)
-    match collection.node:
-        case For(source=source, key=key) if key and (code := quoted_code(collection.inside(key))):
-            return Explanation(f"The key: {code}, for {each_element_of(collection.inside(source))}", shape=shape)
     if quoted_code(collection) is None:
         return Explanation(shape=shape)
     return Explanation(f"The {noun} of {each_element_of(collection)}", shape=shape)
@@ -96,25 +99,18 @@ def _explain_element(context: Context, collection: Context, path: str) -> Explan
 
 def _explain_local_reference(context: Context, reference: Traversal) -> Explanation | None:
     definition = local_value(context)
-    if definition is None or not _is_built_by_iteration(definition):
+    if definition is None or not is_computed(definition):
         return None
     if len(reference.steps) > 1:
         return Explanation(shape=shape_of(context))
-    return _explain_local(definition)
-
-
-def _is_built_by_iteration(definition: Context) -> bool:
-    """Returns whether an attribute has a splat or `for` in it, or takes its value from one."""
-    if definition.value().provenance_within:
-        return True
-    return any(isinstance(node, For | TemplateFor) or has_splat(node) for node, _ in definition.attribute.nodes(Node))
+    code = definition_code(definition)
+    sentence = local_sentence(definition)
+    if not sentence and not code:
+        sentence = sources_sentence(definition)
+    return Explanation(sentence, equivalent=code, shape=shape_of(definition))
 
 
 def _explain_local(definition: Context) -> Explanation:
-    """Explains a local like its definition, without code that would only make sense there."""
-    if any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call)):
-        return Explanation(shape=shape_of(definition))  # A sentence might quote `sensitive("…")`.
-    explanation = explain(definition)
-    if explanation is None or explanation.is_mistake:
-        return Explanation(shape=shape_of(definition))
-    return Explanation(explanation.sentence, shape=explanation.shape)
+    """Explains a local next to its definition."""
+    explanation = Explanation(local_sentence(definition), shape=shape_of(definition))
+    return Explanation(sources_sentence(definition)) if explanation.is_empty else explanation

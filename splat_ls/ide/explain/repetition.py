@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from splat_ls.ide.explain.element_origin import nonempty_branch, only_element
 from splat_ls.ide.explain.explanation import Explanation
 from splat_ls.ide.explain.loop_sentence import entries_phrase
 from splat_ls.ide.explain.mistake import find_for_each_mistake, find_mistake
 from splat_ls.ide.explain.shape import Shape, is_empty_for_lack_of_input, is_untyped, shape_of
-from splat_ls.ide.explain.wording import each_element_of, public_length, quoted_code
+from splat_ls.ide.explain.wording import condition_clause, each_element_of, public_length
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
 from splat_ls.semantic.context import Context
-from splat_ls.syntax.nodes import Binary, Conditional, For, Keyword, TemplateFor, Traversal, unwrap
+from splat_ls.syntax.nodes import Conditional, For, TemplateFor, Traversal, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import Detail, may_show, value_outline
@@ -79,9 +81,9 @@ def _explain_repeated(noun: str, for_each: Context) -> Explanation:
     sentence = _how_many(noun, for_each)
     shape = shape_of(for_each)
     if shape.default and for_each.by_default.value().length == 0:
-        return Explanation(f"{sentence}. None by default", shape=Shape(type=shape.type))
+        return Explanation(f"{sentence}. None by default", shape=replace(shape, default=None))
     is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
-    if is_only_name and not shape.value and not shape.default:
+    if is_only_name and not (shape.value or shape.default or shape.is_type_by_default):
         return Explanation()  # The sentence would only read `for_each = var.untyped` aloud.
     return Explanation(sentence, shape=shape)
 
@@ -99,19 +101,9 @@ def _how_many(noun: str, for_each: Context) -> str:
             sentence += f" for {each_element_of(collection)}"
     match for_each.node:
         case Conditional(condition=condition, yes=yes) if collection is not for_each:
-            clause = _clause(for_each.inside(condition).unwrapped, holds=collection.node is not unwrap(yes))
+            clause = condition_clause(for_each.inside(condition).unwrapped, holds=collection.node is not unwrap(yes))
             sentence += f", or none if {clause}"
     return sentence
-
-
-def _clause(condition: Context, *, holds: bool) -> str:
-    """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
-    match condition.node:
-        case Binary(operator="!=", left=left, right=Keyword(name="null")) if not holds:
-            if subject := quoted_code(condition.inside(left)):
-                return f"{subject} is null"
-    code = quoted_code(condition) or "the condition"
-    return f"{code} is true" if holds else f"{code} is false"
 
 
 def _number_of_instances(count: Context) -> str | None:

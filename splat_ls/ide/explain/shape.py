@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from splat_ls.intent.typos import attribute_names
+from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.syntax.nodes import Call, For, unwrap
-from splat_ls.value.outline import Outline, enclosed
+from splat_ls.semantic.definitions import local_value, through_locals
+from splat_ls.semantic.optional_collections import optional_collection
+from splat_ls.semantic.references import address_length, exact_address, prefix
+from splat_ls.syntax.nodes import Call, For, Traversal, unwrap
+from splat_ls.value.outline import Group, Outline
 from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -20,6 +24,8 @@ class Shape:
     type: Outline | None = None
     value: Outline | None = None
     default: Outline | None = None
+    is_type_by_default: bool = False
+    """Whether the type is that of a written value, because the declared one says nothing."""
 
 
 def shape_of(context: Context) -> Shape:
@@ -30,8 +36,12 @@ def shape_of(context: Context) -> Shape:
     value = telling_value(context)
     default = telling_default(context)
     if default and str(default) != str(value) and not is_empty_for_lack_of_input(context):
-        return Shape(type=type_, default=default)
-    return Shape(type=type_, value=value)
+        shape = Shape(type=type_, default=default)
+    else:
+        shape = Shape(type=type_, value=value)
+    if written := written_type(context):
+        return replace(shape, type=written, is_type_by_default=True)
+    return shape
 
 
 def type_of(context: Context) -> Outline:
@@ -39,12 +49,39 @@ def type_of(context: Context) -> Outline:
     value = context.value()
     if _builds_map(context):
         return map_type_outline(value)
+    # `[]` takes the type of the other result, unless that fails: `on ? toset(var.names) : []`.
+    local = local_value(context) if exact_address(context.node) else None
+    definition = through_locals(local) if local else context
+    if optional := optional_collection(context.module, definition.node):
+        collection = definition.value(optional.collection)
+        if collection.type.kind is Kind.SET and value.is_sequence:
+            value = replace(value, type=replace(collection.type, element=value.type.element))
     return type_outline(value)
+
+
+def written_type(context: Context) -> Outline | None:
+    """Returns the type that defaults or tfvars give a node whose own type says nothing. It has no key from tfvars."""
+    if not is_untyped(context.value()):
+        return None
+    written = context.by_default
+    if isinstance(type_of(written), Group):  # It has the names of attributes.
+        written = without_tfvars(context)
+    return None if is_untyped(written.value()) else type_of(written)
+
+
+def without_tfvars(context: Context) -> Context:
+    """Returns a node with the module's defaults, in which only the type is known of the variables that tfvars set."""
+    module = context.module
+    variables = module.variables_read(context.placed)
+    in_tfvars = {variable for variable in variables if module.declaration(tfvars_address(variable))}
+    return Context(AttributeContext(module.without_defaults(in_tfvars), context.placed), context.node, context.parents)
 
 
 def telling_value(context: Context) -> Outline | None:
     """Returns the value of a node if it says more than its type, which `[(string), (string)]` doesn't."""
     value = context.value()
+    if _may_be_missing(context):
+        return None
     if _builds_map(context) or _has_known_part(value):
         return value_outline(value)
     return None
@@ -55,11 +92,7 @@ def telling_default(context: Context) -> Outline | None:
     default = context.by_default.value()
     if default.length != context.value().length:
         return value_outline(default)  # For a switch, `[(string)]` says that it's on.
-    if value := telling_value(context.by_default):
-        return value
-    if is_untyped(context.value()) and not is_untyped(default):
-        return enclosed("(", type_of(context.by_default), ")")  # `concat(local.rules, var.untyped)`
-    return None
+    return telling_value(context.by_default)
 
 
 def is_untyped(value: Value) -> bool:
@@ -102,6 +135,15 @@ def _builds_map(context: Context) -> bool:
             # `merge(local.fixed, { for … })`. With values of mixed types, it's an object with some more attributes.
             return any(isinstance(unwrap(argument), For) for argument in arguments)
     return False
+
+
+def _may_be_missing(context: Context) -> bool:
+    """Returns whether a node reads an attribute that only some elements have. Its value would say that all do."""
+    node = context.node
+    if not isinstance(node, Traversal) or len(node.steps) <= address_length(context, node):
+        return False
+    owner = context.value(prefix(node, len(node.steps) - 1))
+    return owner.is_closed and owner.names is None
 
 
 def _has_known_part(value: Value) -> bool:

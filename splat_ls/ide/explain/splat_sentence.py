@@ -156,4 +156,9 @@ def _of_inner_value(inner: Splat, each: str) -> str:
 
 
 def _if_list(splat: Splat) -> str:
-    return f", if {as_code(splat.source_text)} is a list" if splat.role is Role.UNKNOWN else ""
+    if splat.role is not Role.UNKNOWN:
+        return ""
+    written = splat.context.by_default.value(splat.site.source)
+    if written.is_sequence and written.length:
+        return ""  # `variable "hosts" { default = [{ name = "web" }] }`
+    return f", if {as_code(splat.source_text)} is a list"

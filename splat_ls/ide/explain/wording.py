@@ -12,7 +12,7 @@ from splat_ls.intent.switches import is_switch
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import COUNTERS
-from splat_ls.syntax.nodes import AttributeStep, Call, Expression, Traversal, Variable, unwrap
+from splat_ls.syntax.nodes import AttributeStep, Binary, Call, Expression, Keyword, Traversal, Variable, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
@@ -64,15 +64,25 @@ def each_element_of(source: Context) -> str:
     return f"{each} of {code}" if code else each
 
 
-def quoted_code(context: Context) -> str | None:
+def quoted_code(context: Context, max_length: int = _MAX_QUOTED) -> str | None:
     """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
     code = context.one_line_of()
     match context.node:
         case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
             return code_span(code)  # `var.cluster.pools` is only a name.
-    if len(code) > _MAX_QUOTED or not may_show(context.value(), Detail.TYPE):
+    if len(code) > max_length or not may_show(context.value(), Detail.TYPE):
         return None  # `[sensitive("…")]`
     return code_span(code)
+
+
+def condition_clause(condition: Context, *, holds: bool) -> str:
+    """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
+    match condition.node:
+        case Binary(operator="!=", left=left, right=Keyword(name="null")) if not holds:
+            if subject := quoted_code(condition.inside(left)):
+                return f"{subject} is null"
+    code = quoted_code(condition) or "the condition"
+    return f"{code} is true" if holds else f"{code} is false"
 
 
 def key_noun(source: Value, name: str | None = None) -> str:
@@ -92,7 +102,7 @@ def value_noun(context: Context) -> str:
     if value.resource_type or value.is_closed:
         return "object"
     outer_type = str(type_of(context)).partition("(")[0]
-    return {"any": "value", "tuple": "list"}.get(outer_type, outer_type)
+    return {"any": "value", "tuple": "list", "list or set": "collection"}.get(outer_type, outer_type)
 
 
 def of_path(path: str) -> str:

@@ -1,0 +1,72 @@
+"""Says how the keys of a map, or the strings of a set, are built."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+
+from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.ide.explain.element_origin import nonempty_branch
+from splat_ls.ide.explain.wording import each_element_of, quoted_code
+from splat_ls.semantic.attribute_keys import Key, defining_keys
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.definitions import through_locals
+from splat_ls.semantic.value_path import path_through
+from splat_ls.syntax.nodes import Call, For, Template, Traversal, Variable
+
+
+def key_sentence(collection: Context) -> str | None:
+    """Returns ``The key: `host.name`, for each element of `var.hosts` ``. None unless one loop builds all keys."""
+    loop = _building_loop(collection)
+    if loop is None:
+        return None
+    assert isinstance(loop.node, For)
+    key = loop.inside(loop.node.key or loop.node.body).unwrapped
+    code = quoted_code(key)
+    if code is None:
+        return None
+    sentence = f"The key: {code}, for {each_element_of(loop.inside(loop.node.source).unwrapped)}"
+    template = _template_of(key)
+    return f"{sentence}. It's built as {template}" if template else sentence
+
+
+def _building_loop(collection: Context, seen: frozenset[Hashable] = frozenset()) -> Context | None:
+    """Returns the `for` that builds the keys, through locals, filters, conversions and nested loops."""
+    collection = through_locals(nonempty_branch(through_locals(collection)))
+    if collection.identity in seen:
+        return None  # Locals may form a cycle.
+    seen |= {collection.identity}
+    match collection.node:
+        case Call(name=name, arguments=(argument,), expand=expand):
+            inner = collection.inside(argument).unwrapped
+            if has_trait(name, Trait.FLATTENS) or (expand and has_trait(name, Trait.COMBINES)):
+                return _innermost_loop(inner)
+            if has_trait(name, Trait.KEEPS_KEYS) and not expand:
+                return _building_loop(inner, seen)
+        case For(key=Variable(name=name)) as loop if name == loop.key_name and collection.value(loop.source).is_map:
+            return _building_loop(collection.inside(loop.source), seen) or collection
+        case For():
+            return collection
+    return None
+
+
+def _innermost_loop(nested: Context) -> Context | None:
+    """Returns the loop for single keys in `[for … : [for … : "key"]]` or `[for … : { for … }]`."""
+    nested = nonempty_branch(nested)
+    match nested.node:
+        case For(braces=False, body=body) if not nested.value(body).is_primitive:
+            return _innermost_loop(nested.inside(body).unwrapped)
+        case For():
+            return nested
+        case Call(name=name, arguments=(argument,)) if has_trait(name, Trait.FLATTENS):
+            return _innermost_loop(nested.inside(argument).unwrapped)
+    return None
+
+
+def _template_of(key: Context) -> str | None:
+    """Returns the `"${name}-${zone}"` that's behind `subnet.key`, if that's its only definition."""
+    if not isinstance(key.node, Traversal):
+        return None
+    match defining_keys(key.inside(key.node.source), path_through(key.node.steps, ())):
+        case [Key(value=value)] if isinstance(value.node, Template) and len(value.node.parts) > 1:
+            return quoted_code(value)
+    return None
