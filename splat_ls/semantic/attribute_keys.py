@@ -163,10 +163,10 @@ def _ask_function(context: Context, call: Call, path: ValuePath) -> list[_Questi
     return []
 
 
-def _not_overridden(merged: list[Context], name: object) -> list[Context]:
+def _not_overridden(merged: list[Context], name: str | int | Wildcard) -> list[Context]:
     """Returns the arguments of `merge` from the last one that spells out a key."""
     for position, argument in reversed(list(enumerate(merged))):
-        if isinstance(argument.node, Object) and name in map(key_name, argument.node.items):
+        if isinstance(argument.node, Object) and any(key_name(item) == name for item in argument.node.items):
             return merged[position:]
     return merged
 

@@ -69,7 +69,8 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
-    if is_key and is_set and (sentence := key_sentence(for_each)):
+    may_be_set = Kind.SET in for_each.value().type.kinds  # `on ? toset(…) : []`
+    if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):
         return Explanation(sentence, shape=shape_of(context))
     if is_set or not is_key:
         return _explain_element(context, for_each, path=equivalent_steps(reference, context.source_text, start=1))

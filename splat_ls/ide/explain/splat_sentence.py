@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.diagnose.messages import as_code
-from splat_ls.ide.explain.wording import capitalized, elements, of_path, ordinal
+from splat_ls.ide.explain.wording import capitalized, elements, of_path, ordinal, public_length
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
@@ -159,6 +159,6 @@ def _if_list(splat: Splat) -> str:
     if splat.role is not Role.UNKNOWN:
         return ""
     written = splat.context.by_default.value(splat.site.source)
-    if written.is_sequence and written.length:
+    if written.is_sequence and public_length(written):
         return ""  # `variable "hosts" { default = [{ name = "web" }] }`
     return f", if {as_code(splat.source_text)} is a list"

@@ -187,3 +187,10 @@ resource @ "a" {
     assert "MARK" in shown
     assert not re.search(r"MARK|[`<\[#]", prose)
     assert not re.search("[\u2028-\u202e]", shown)
+
+
+def test_the_type_of_a_tfvars_value_has_none_of_its_keys():
+    text = 'variable "hosts" {}\nlocals {\n  names = var.hosts[*].name\n  tags = var.hosts[*].tags\n}\n'
+    module = module_of({"main.tf": text, "terraform.tfvars": 'hosts = [{ name = "a", tags = { team = "b" } }]'})
+    shapes = [hover(module.files["main.tf"], module, text.index(name)).explanation.shape for name in ("names", "tags")]
+    assert [shape.type for shape in shapes] == ["list(string)", "list(any)"]
