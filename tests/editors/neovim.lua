@@ -33,6 +33,10 @@ passes("quick fix", function() return shows("values(terraform_data.web)\\[\\*\\]
 vim.lsp.buf.code_action({ apply = true, context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} } })
 passes("fix all", function() return shows("var.disks\\[\\*\\].size") and not has("legacy-splat") end)
 
+vim.fn.search("var.disks\\[\\*\\].\\zssize")
+vim.lsp.buf.definition()
+passes("definition", function() return vim.fn.getline("."):sub(vim.fn.col(".")) == "size = number }))" end)
+
 for _, name in ipairs({ "new.tf", "new.tofu" }) do
   vim.cmd.edit({ name, bang = true })
   vim.api.nvim_buf_set_lines(0, 0, -1, false, { "locals {", "  ids = var.hosts.*.id", "}" })

@@ -49,6 +49,13 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await error.waitFor({ state: "detached" });
   step("quick fix");
 
+  await page.keyboard.press("Control+End");
+  for (const key of ["ArrowUp", "ArrowUp", "End", "F12"]) { // The `size` of `var.disks.*.size`.
+    await page.keyboard.press(key);
+  }
+  await page.locator("#status\\.editor\\.selection", { hasText: "Ln 6, Col 39" }).waitFor();
+  step("definition");
+
   configure({ "splatLs.rules.legacy-splat": "error" });
   await error.waitFor();
   step("settings");
