@@ -17,11 +17,11 @@ from splat_ls.fixes.replace import replace_node
 from splat_ls.ide.explain.explanation import meaning
 from splat_ls.ide.explain.mistake import failures_in, find_mistake
 from splat_ls.ide.explain.names import explain_reference
-from splat_ls.ide.explain.shape import telling_default, telling_value, type_of
+from splat_ls.ide.explain.shape import telling_default, telling_value, type_of, written_type
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.deprecations import RETIRED_RULES, current_code, did_you_mean
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.rule import Rule
+from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
@@ -29,7 +29,7 @@ from splat_ls.semantic.references import exact_address, leading_address
 from splat_ls.splat.render import one_line
 from splat_ls.syntax.nodes import Traversal, Variable
 from splat_ls.text.markup import visible
-from splat_ls.value.outline import Outline, lay_out
+from splat_ls.value.outline import Outline, enclosed, lay_out
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Nullness, Tristate, Value
 from splat_ls.workspace.files import VarFile
@@ -85,10 +85,16 @@ def _report(finding: Finding) -> str:
 
 
 def _meaning(snippet: Snippet) -> Iterator[str]:
-    """Yields what an expression gives, in words and in other code. Mistakes and their fixes are left to findings."""
-    if snippet.context.value().error:
-        return
+    """Yields what an expression gives, in words and in other code. Most mistakes are left to findings."""
     root = snippet.context
+    mistake = find_mistake(root)
+    if mistake and mistake.code and mistake.finding and mistake.finding.category is Category.LEGACY:
+        yield f"It means:       {one_line(mistake.code)}"
+        if mistake.repair:
+            yield f"Probably meant: {one_line(mistake.repair)}"
+        return
+    if root.value().error:
+        return
     if isinstance(root.node, Traversal) and exact_address(root.node):
         local = explain_reference(root, root.node)
         if local and local.sentence:
@@ -121,6 +127,8 @@ def _result(context: Context, findings: Sequence[Finding]) -> Iterator[str]:
     default = telling_default(context)
     if default and str(default) != str(known):
         yield from _labeled("Default:", default)
+    elif written := written_type(context):
+        yield from _labeled("Default:", enclosed("(", written, ")"))
     elif context.by_default.value().error and not is_reported:
         yield from _labeled("Default:", _failure(context.by_default))
 
