@@ -172,3 +172,10 @@ def test_a_declared_type_wins_over_the_default():
     variable = 'variable "sites" {\n  type = list(map(number))\n  default = [{ size = 1 }]\n}\n'
     _, found = completion(variable + "locals { a = var.sites[*].$0")
     assert found.types == {}
+
+
+def test_attributes_that_only_some_elements_have():
+    elements = "concat([for pool in var.pools : { a = 1 }], [{ a = 2, b = true, c = true }])"
+    assert offered(f"{elements}[*].$0") == ["a number", "b optional(bool)", "c optional(bool)"]
+    merged = f"[for o in {elements} : merge(o, {{ c = false }})]"
+    assert offered(f"{merged}[*].$0") == ["a number", "b optional(bool)", "c bool"]

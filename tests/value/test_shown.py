@@ -36,7 +36,7 @@ def test_shown(text: str, width: int, expected: str | None) -> None:
         ('["a", null]', "list(string)"),
         ('[1, "a"]', "tuple([number, string])"),
         ("[[1], [2, 3]]", "list(list(number))"),
-        ("[{ a = 1 }, { b = 2 }]", "list(object({ a = number, b = number }))"),
+        ("[{ a = 1 }, {}]", "list(object({ a = optional(number) }))"),
         ('[{ a = 1 }, "b"]', "list(any)"),
         ("toset([1])", "set(number)"),
         ("tomap({ a = 1 })", "map(number)"),

@@ -10,8 +10,9 @@ from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import local_value, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import address_length, exact_address, prefix
+from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import Call, For, Traversal, unwrap
-from splat_ls.value.outline import Group, Outline
+from splat_ls.value.outline import Group, Outline, in_call
 from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -33,6 +34,8 @@ def shape_of(context: Context) -> Shape:
     type_: Outline | None = type_of(context)
     if type_ == "any":
         type_ = None
+    elif type_ and _may_be_missing(context):
+        type_ = in_call("optional", type_)
     value = telling_value(context)
     default = telling_default(context)
     if default and str(default) != str(value) and not is_empty_for_lack_of_input(context):
@@ -143,7 +146,7 @@ def _may_be_missing(context: Context) -> bool:
     if not isinstance(node, Traversal) or len(node.steps) <= address_length(context, node):
         return False
     owner = context.value(prefix(node, len(node.steps) - 1))
-    return owner.is_closed and owner.names is None
+    return step_name(node.steps[-1]) in owner.optional_names
 
 
 def _has_known_part(value: Value) -> bool:
