@@ -196,6 +196,8 @@ def _optional_instance(context: Context) -> Cause | None:
 def _nested_lists(context: Context) -> Cause | None:
     """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
     match context.node:
+        case For(body=Traversal()) if isinstance(context.consumer, Traversal):
+            return None  # In `[for host in var.hosts : host.nics][0].ip`, the steps belong in the loop.
         case For(braces=False) if context.value().each.is_sequence:
             repair = f"flatten({context.text})"
         case Tuple(items=(Traversal() as item,)) if list_items(context):

@@ -9,7 +9,7 @@ from splat_ls.diagnose.map_keys import skipped_key
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix, alternative, guess, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
-from splat_ls.fixes.replace import element_name, replace_node
+from splat_ls.fixes.replace import element_name, replace_node, with_replaced
 from splat_ls.fixes.splat import index_first
 from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.switches import has_at_most_one
@@ -19,7 +19,7 @@ from splat_ls.semantic.references import definition, number_of, prefix
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import Role
 from splat_ls.syntax.identifiers import is_name
-from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For
+from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For, Traversal, has_splat
 from splat_ls.value.type import Kind
 
 
@@ -79,6 +79,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield proven(replace_node(context, every))
         yield proven(replace_node(context, f"flatten({every})"))
     else:
+        yield _steps_into_loop(site)
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         for_all = replace_node(context, every)
@@ -90,6 +91,18 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if Kind.SET in site.failure.actual.type.kinds:
             yield replace_node(context, f"one({every})")  # A set has no first element.
     yield first_element(context, collection, steps)
+
+
+def _steps_into_loop(site: ErrorSite) -> Fix | None:
+    """Returns the fix that writes `[for o in x : o.nics][0].ip` as `[for o in x : o.nics[0].ip]`."""
+    context = site.context
+    node, at = site.position
+    match node.source:
+        case For(braces=False, body=Traversal() as body) as loop if at == 1 and not has_splat(body):
+            steps = equivalent_steps(node, context.source_text, 0)
+            code = with_replaced(context.inside(loop), {context.span(body): context.placed.text_of(body) + steps})
+            return replace_node(context, code)
+    return None
 
 
 def _counts_inner_list(site: ErrorSite) -> bool:

@@ -340,3 +340,10 @@ locals {
 #> manual: Use `[for o in local.address : upper(o)]`
   b       = lower(local.address)
 }
+
+### The steps after a loop belong in it, as they do after a legacy splat
+locals { a = [for host in var.hosts : host.nics][0].ip }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `[for host in var.hosts : host.nics][0]` is a list, so it has no `ip`
+#> manual: Use `[for host in var.hosts : host.nics[0].ip]`
+#> unsafe: Use `[for host in var.hosts : host.nics][0][*].ip`
+#> guess: Use `[for host in var.hosts : host.nics][0][0].ip` (only the first)
