@@ -8,7 +8,7 @@ from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import canonical, local_of, resolved_path
 from splat_ls.semantic.splats import Splat
-from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable, walk
+from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal, Variable, walk
 from splat_ls.value.value import Nullness, Tristate
 
 
@@ -73,7 +73,11 @@ def _is_tested(splat: Splat) -> bool:
     The evaluator only narrows for `x != null`. But a warning is just as useless after `can(x[0])` or `local.has_x`.
     """
     module = splat.context.module
-    source = resolved_path(module, splat.site.source)
+    tested = splat.site.source
+    match tested:
+        case Call(name="try", arguments=(first, *_)):
+            tested = first  # `try(group.options, null)[*]`
+    source = resolved_path(module, tested)
     waiting = [guard.condition for guard in splat.context.guard]
     seen = set()
     for condition in filter(None, waiting):

@@ -12,6 +12,7 @@ from splat_ls.semantic.references import leading_address
 from splat_ls.syntax.nodes import (
     Binary,
     Call,
+    Keyword,
     Number,
     Object,
     Template,
@@ -21,7 +22,7 @@ from splat_ls.syntax.nodes import (
     walk,
 )
 from splat_ls.text.span import RelOffset, TextEdit
-from splat_ls.value.failure import Failure, FailureKind
+from splat_ls.value.failure import Demand, Failure, FailureKind
 from splat_ls.value.guard import Guard, GuardKind
 from splat_ls.value.type import BOOL, NUMBER, Kind, Type
 from splat_ls.value.value import Tristate, Value
@@ -90,6 +91,8 @@ def is_intended(site: ErrorSite) -> bool:
     match failure:
         case Failure(kind=FailureKind.VALUE, node=Call(name="one")):
             return False  # `one` gets several elements.
+        case Failure(kind=FailureKind.NULL, demand=Demand.ATTRIBUTE) if isinstance(site.context.node, Keyword):
+            return False  # `for_each = var.on ? [1] : null`
     return True
 
 

@@ -45,3 +45,14 @@ locals { a = "${var.names[0]}-${null}" }
 
 locals { a = null ? var.names[0] : "" }
 #>           ^^^^ error type-mismatch: A condition can't be null
+
+### A null that a condition excludes
+variable "groups" { type = map(object({ options = optional(list(string)) })) }
+locals { a = [for group in var.groups : try(group.options, null)[*] if try(group.options, null) != null] }
+
+### Null as one result of `for_each`
+resource "terraform_data" "a" { for_each = var.on ? toset(["a"]) : null }
+
+resource "other_thing" "a" {
+  dynamic "disk" { for_each = var.on ? [1] : null }
+}
