@@ -133,11 +133,11 @@ def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):
     assert at_use["title"] == "Use `flatten(local.rows)`"
 
 
-def test_after_updating_references_a_message_mentions_moved_blocks(tmp_path):
+async def test_after_updating_references_a_message_mentions_moved_blocks(tmp_path):
     editor = Editor(tmp_path)
     block = 'resource "terraform_data" "a" { for_each = toset(["a"]) }\n'
     file = editor.open("main.tf", block + "locals { ids = [terraform_data.a[*].id, terraform_data.a[*].input] }\n")
     (action,) = file.actions(0)
     assert editor.messages == []
-    editor.ask("workspace/executeCommand", {key: action["command"][key] for key in ("command", "arguments")})
+    await editor.run(action["command"]["command"], *action["command"]["arguments"])
     assert "need `moved` blocks" in editor.messages[0]

@@ -108,15 +108,15 @@ class Editor:
         self._send({"id": number, "method": method, "params": params})
         return self._answers[number]["result"]
 
-    async def run(self, command: str) -> None:
+    async def run(self, command: str, *arguments: str) -> None:
         """Runs a command, and waits until it's done."""
-        assert "error" not in await self.answer(self.start(command))
+        assert "error" not in await self.answer(self.start(command, *arguments))
 
-    def start(self, command: str) -> int:
+    def start(self, command: str, *arguments: str) -> int:
         """Starts a command, and returns the request's ID."""
         number = len(self._answers)
         self._send(
-            {"id": number, "method": "workspace/executeCommand", "params": {"command": command, "arguments": []}}
+            {"id": number, "method": "workspace/executeCommand", "params": {"command": command, "arguments": arguments}}
         )
         return number
 
