@@ -64,12 +64,6 @@ class Cause:
     message: str | None = None
     """Replaces the message about the failing use, if that would hide the point."""
 
-    @property
-    def place(self) -> str:
-        """The name of the attribute that it's in, for a message."""
-        placed = self.context.placed
-        return as_code(f"local.{placed.attribute.name}" if placed.blocks[0].type == "locals" else placed.attribute.name)
-
 
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""

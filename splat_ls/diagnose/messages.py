@@ -66,6 +66,12 @@ def short_code(text: str) -> str | None:
     return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
 
 
+def attribute_name(context: Context) -> str:
+    """Returns the name of the attribute that a node is in, for use in a sentence: `local.ids`, `for_each`."""
+    name = context.placed.attribute.name
+    return as_code(f"local.{name}" if context.placed.blocks[0].type == "locals" else name)
+
+
 def as_clause(sentence: str) -> str:
     """Returns a sentence for use inside another one."""
     return sentence[0].lower() + sentence[1:]

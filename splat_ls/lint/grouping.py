@@ -40,8 +40,8 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     if first.cause.has_repair:
         first = repair(start, first)
     elif others:
-        edits_of_others = [other.fixes[0] for other in others if other.fixes]
-        first = replace(first, fixes=tuple(_joined(fix, edits_of_others) for fix in first.fixes))
+        other_fixes = [other.fixes[0] if other.fixes else None for other in others]
+        first = replace(first, fixes=tuple(_joined(fix, other_fixes) for fix in first.fixes))
 
     severity = first.severity
     for other in others:
@@ -50,9 +50,10 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     return start, replace(first, severity=severity, other_uses=tuple(others))
 
 
-def _joined(fix: Fix, others: Sequence[Fix]) -> Fix:
-    """Returns a fix that also makes the edits of others. It's only applied unseen if they all may be."""
+def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
+    """Returns a fix that also makes the edits of others. It's only applied unseen if it repairs all uses that way."""
     whole = replace(fix, edits=compatible([fix, *others]))
-    if fix.applicability is Applicability.UNSAFE and any(o.applicability is not fix.applicability for o in others):
+    is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
+    if is_automatic and not all(other and other.applicability is fix.applicability for other in others):
         return replace(whole, applicability=Applicability.MANUAL)
     return whole

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Final
 
 from splat_ls.diagnose.messages import as_code
-from splat_ls.fixes.fix import Fix, manual
+from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import similar_attribute
 from splat_ls.lint.rule import Rule, Violation
@@ -112,7 +112,7 @@ def _in_argument(literal: Context, key: Expression, name: str, meant: str | None
     message = f"The type of {as_code(literal.placed.attribute.name)} has no {as_code(name)} here, so it's ignored"
     span = literal.span(key)
     rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
-    return Violation(literal, message, fixes=[manual(rename)], span=span)
+    return Violation(literal, message, fixes=[rename], span=span)
 
 
 def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[Expression, str, str | None]]:

@@ -28,7 +28,7 @@ def findings_of(files: dict[str, str], rule: Rule | None = None, path: str = "ma
     ]
 
 
-def uses_of(files, rule):
+def uses_of(files: dict[str, str], rule: Rule) -> list[tuple[int, Finding]]:
     """Like `findings_of`, but with each use of a cause. Otherwise, a wrong finding could hide behind a right one."""
     uses = [use for _, finding in findings_of(files, rule) for use in (finding, *finding.other_uses)]
     return [(files["main.tf"].count("\n", 0, use.span.start), use) for use in sorted(uses, key=lambda use: use.span)]

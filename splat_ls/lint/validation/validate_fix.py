@@ -15,8 +15,9 @@ from itertools import islice
 from typing import Final, NamedTuple
 
 from splat_ls.diagnose.error_site import error_sites
+from splat_ls.diagnose.messages import as_code, attribute_name
 from splat_ls.diagnose.type_errors import is_intended
-from splat_ls.fixes.fix import Applicability, CauseFix, Fix, compatible, manual
+from splat_ls.fixes.fix import Applicability, CauseFix, Fix
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.applicability import judged
@@ -79,7 +80,7 @@ class _Validator:
         offered: list[Fix] = []
         for candidate in filter(None, violation.fixes):
             if isinstance(candidate, CauseFix):
-                fix = self._validate_parts(candidate)
+                fix = self._validate_at_cause(candidate, subject)
             else:
                 # Next to a safe fix, another is a different reading of the code, for values other than the defaults.
                 uses_defaults = not any(earlier.is_safe for earlier in offered)
@@ -88,26 +89,17 @@ class _Validator:
                 offered.append(fix)
                 yield fix
 
-    def _validate_parts(self, candidate: CauseFix) -> Fix | None:
-        """Returns one fix with the parts that work. A fix only edits one file: that of the first part."""
-        first, first_part = candidate.parts[0]
-        if first_part and _section_distance(self._attribute, first.placed) is None:
-            return self._validate_elsewhere(first, first_part)
-
-        parts = []
-        for context, part in candidate.parts:
-            distance = _section_distance(self._attribute, context.placed)
-            if part is None or distance is None:
-                continue
-            subject = AttributeContext(self._attribute.module, context.placed).context_of(context.node)
-            if fix := self._validate(part, subject, uses_defaults=True):
-                parts.append(fix.shifted(distance))
-        if not parts:
+    def _validate_at_cause(self, candidate: CauseFix, use: Context) -> Fix | None:
+        """Validates a fix where it edits, and returns it with offsets that count from the section of the use."""
+        cause = candidate.context
+        if candidate.fix is None:
             return None
-        whole = replace(parts[0], edits=compatible(parts))
-        if any(part.applicability is Applicability.MANUAL for part in parts):
-            return manual(whole)
-        return whole
+        distance = _section_distance(self._attribute, cause.placed)
+        if distance is None:
+            return self._validate_elsewhere(cause, candidate.fix)
+        subject = AttributeContext(self._attribute.module, cause.placed).context_of(cause.node)
+        fix = self._validate(candidate.fix, subject, uses_defaults=True)
+        return fix and replace(fix.shifted(distance), place=_place(subject, use))
 
     def _validate_elsewhere(self, context: Context, candidate: Fix) -> Fix | None:
         """Validates the fix of a local in another file."""
@@ -207,6 +199,15 @@ class _Validator:
         if uses_defaults:
             problems += _failures(attribute.by_default, "defaults")
         return problems
+
+
+def _place(cause: Context, use: Context) -> str:
+    """Returns the words that say where a fix of a cause edits. Whoever replaced the underlined code would break it."""
+    if cause.attribute.identity != use.attribute.identity:
+        return f"in {attribute_name(cause)}"
+    if cause.contains(use) or use.unwrapped.node is cause.unwrapped.node:
+        return ""
+    return f"instead of {as_code(cause.text)}"
 
 
 def _is_list_in_for_each(subject: Context) -> bool:

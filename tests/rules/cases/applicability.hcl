@@ -233,7 +233,7 @@ locals {
   id    = terraform_data.maybe[*].id
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
 #> manual: Use `[for o in local.id : upper(o)]`
   size  = length(local.id)
 }
@@ -242,7 +242,7 @@ locals {
   users = [for team in var.teams : team.users]
   text  = join(",", local.users)
 #>                  ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])`
+#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(local.users)`
   sizes = [for users in local.users : length(users)]
 }
@@ -343,7 +343,7 @@ locals {
   users = [for team in var.teams : team.users]
   both  = { a = join(",", local.users), b = [for users in local.users : length(users)] }
 #>                        ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])`
+#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(local.users)`
 }
 
@@ -351,7 +351,7 @@ locals {
   id    = terraform_data.maybe[*].id
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
 #> manual: Use `[for o in local.id : upper(o)]`
 }
 resource "terraform_data" "this" { input = local.id }
@@ -483,7 +483,7 @@ resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 ### Counting a block's instances doesn't sort them
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `flatten([for team in var.teams : [length(terraform_data.site)]])`
+#> unsafe: Use `flatten(…eams : [length(terraform_data.site)]])` instead of `…teams : [length(terraform_data.site)]]`
 #> manual: Use `[for o in element([for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]`
 
 ### `length` would count something else after `flatten`
@@ -491,7 +491,7 @@ locals {
   users = [for team in var.teams : team.users]
   a     = join(",", slice(tolist(local.users), 0, length(local.users)))
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])`
+#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(slice(tolist(local.users), 0, length(local.users)))`
 }
 
@@ -500,7 +500,7 @@ locals {
   users = [for team in var.teams : team.users]
   a     = join(",", setunion(toset(local.users), []))
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a set of lists
-#> unsafe: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(setunion(toset(local.users), []))`
 }
 
@@ -537,6 +537,8 @@ resource "terraform_data" "this" {
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#>                                                ^^^^ warning type-mismatch: `for_each` doesn't take null
+#> manual: Use `toset([])`
 }
 
 ### A fix mustn't rely on a condition that may not hold
@@ -611,6 +613,6 @@ locals {
   users = [for team in var.teams : team.users]
   a     = join(",", length(local.users) > 0 ? tolist(local.users) : [])
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])`
+#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(length(local.users) > 0 ? tolist(local.users) : [])`
 }

@@ -118,6 +118,6 @@ output "a" {
   type  = list(string)
   value = local.nested
 #>        ^^^^^^^^^^^^ warning bracketed-splat: The brackets in `local.nested` create a list of lists
-#> unsafe: Use `var.names` (without the brackets)
-#> unsafe: Use `flatten(local.nested)`
+#> unsafe: Use `var.names` in `local.nested`
+#> manual: Use `flatten(local.nested)`
 }

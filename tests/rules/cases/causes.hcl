@@ -5,8 +5,8 @@ locals {
 #>        ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
 #> unsafe: Use `var.host.name`
 #>                                                ^^^^^^^^ warning missing-splat: `row` is a list, so it has no `user`
-#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
-#> manual: Use `flatten(local.rows)`
+#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])` in `local.rows`
+#> manual: Use `flatten(local.rows)` instead of `local.rows`
   b    = [for row in local.rows : row.user]
 }
 
@@ -15,10 +15,10 @@ locals {
   zones = [for team in var.teams : team.zones]
   a     = [join(",", local.users), join(",", local.zones)]
 #>                   ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> unsafe: Use `flatten([for team in var.teams : team.users])`
+#> unsafe: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(local.users)`
 #>                                           ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of sets
-#> unsafe: Use `flatten([for team in var.teams : team.zones])`
+#> unsafe: Use `flatten([for team in var.teams : team.zones])` in `local.zones`
 #> unsafe: Use `flatten(local.zones)`
 }
 
@@ -118,7 +118,7 @@ resource "aws_instance" "this" {
     iterator = disk
     content { device_name = disk.value.ip }
 #>                          ^^^^^^^^^^^^^ error missing-splat: `disk.value` is a list, so it has no `ip`
-#> unsafe: Use `flatten(var.hosts[*].nics)`
+#> unsafe: Use `flatten(var.hosts[*].nics)` in `for_each`
   }
 }
 
@@ -126,7 +126,7 @@ resource "aws_instance" "this" {
 locals { rows = [for team in var.teams : [for user in team.users : { user = user }]] }
 output "a" { value = local.rows[0]["user"] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `local.rows[0]` is a list, so it has no `user`
-#> manual: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
+#> manual: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])` in `local.rows`
 
 ### No `one` or `...` is missing
 locals { ids = terraform_data.maybe[*].id }
@@ -157,7 +157,7 @@ locals {
   id = terraform_data.maybe[*].id
   a  = try(upper(local.id), "")
 #>               ^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.id`
 #> manual: Use `[for o in local.id : upper(o)]`
   b  = try(lower(local.id), "")
 }
@@ -272,7 +272,7 @@ resource "other_thing" "this" {
     for_each = [var.names]
     content { name = upper(user.value) }
 #>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
-#> unsafe: Use `var.names` (without the brackets)
+#> unsafe: Use `var.names` in `for_each`
 #> manual: Use `[for o in user.value : upper(o)]`
   }
 }
@@ -282,7 +282,7 @@ resource "other_thing" "this" {
     for_each = [var.names, var.zones]
     content { name = upper(user.value) }
 #>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
-#> unsafe: Use `flatten([var.names, var.zones])`
+#> unsafe: Use `flatten([var.names, var.zones])` in `for_each`
 #> manual: Use `[for o in user.value : upper(o)]`
   }
 }
@@ -315,7 +315,7 @@ locals {
   users = [for group in var.groups : group.users]
   a     = join(",", local.users)
 #>                  ^^^^^^^^^^^ warning fails-by-default: Fails when `var.groups` is `[{ users = ["a"] }]`: `join` takes a list of strings, not a list of lists
-#> unsafe: Use `flatten([for group in var.groups : group.users])`
+#> unsafe: Use `flatten([for group in var.groups : group.users])` in `local.users`
   b     = join(";", local.users)
 }
 
@@ -326,8 +326,8 @@ resource "other_thing" "this" {
     for_each = local.pairs
     content { name = member.value.user }
 #>                   ^^^^^^^^^^^^^^^^^ error missing-splat: `member.value` is a list, so it has no `user`
-#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])`
-#> manual: Use `flatten(local.pairs)`
+#> unsafe: Use `flatten([for team in var.teams : [for user in team.users : { user = user }]])` in `local.pairs`
+#> manual: Use `flatten(local.pairs)` in `for_each`
   }
 }
 
@@ -336,7 +336,7 @@ locals {
   address = terraform_data.maybe[*].id
   a       = upper(local.address)
 #>                ^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.address`
 #> manual: Use `[for o in local.address : upper(o)]`
   b       = lower(local.address)
 }

@@ -2,7 +2,7 @@
 variable "groups" { type = map(object({ options = optional(list(string)) })) }
 locals { a = [for group in var.groups : try(group.options, null)[*]] }
 #>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `try(group.options, null)` is null
-#> unsafe: Use `coalesce(try(group.options, null), [])[*]`
+#> update: Use `coalesce(try(group.options, null), [])[*]`
 
 variable "groups" { type = map(object({ options = optional(list(string), []) })) }
 locals { a = [for group in var.groups : try(group.options, null)[*]] }
@@ -21,6 +21,8 @@ resource "terraform_data" "a" { count = can(terraform_data.off[0].id) ? 0 : 1 }
 ### Null in `for_each`
 resource "terraform_data" "a" { for_each = null }
 #>                                         ^^^^ error type-mismatch: `for_each` doesn't take null
+#> manual: Use `{}`
+#> manual: Use `toset([])`
 
 resource "terraform_data" "a" { for_each = toset(["a", null]) }
 #>                                         ^^^^^^^^^^^^^^^^^^ error type-mismatch: `toset(["a", null])` contains null
@@ -52,7 +54,12 @@ locals { a = [for group in var.groups : try(group.options, null)[*] if try(group
 
 ### Null as one result of `for_each`
 resource "terraform_data" "a" { for_each = var.on ? toset(["a"]) : null }
+#>                                                                 ^^^^ warning type-mismatch: `for_each` doesn't take null
+#> manual: Use `toset([])`
 
 resource "other_thing" "a" {
   dynamic "disk" { for_each = var.on ? [1] : null }
+#>                                           ^^^^ warning type-mismatch: `for_each` doesn't take null
+#> manual: Use `[]`
+#> manual: Use `toset([])`
 }
