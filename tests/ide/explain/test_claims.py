@@ -65,8 +65,11 @@ def false_claim(said: Explanation, scope: Any, value: Any) -> str | None:
 
 def test_claims() -> None:
     found = []
+    explanations = 0
     for locals_, expression, value in answers():
         said, scope = explained(locals_, expression)
+        explanations += said is not None
         if said and (wrong := false_claim(said, scope, value)):
             found.append((expression, locals_, said.sentence, said.equivalent, wrong))
     assert found == []
+    assert explanations > 500
