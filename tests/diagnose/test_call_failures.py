@@ -86,4 +86,4 @@ def test_the_declared_attribute_of_a_secret_is_named():
     files = files_with("", "sensitive({ port = 1 })")
     files["m/main.tf"] = 'variable "subnet" { type = object({ port = list(number) }) }\n'
     ((_, finding),) = findings_of(files)
-    assert finding.message == "`subnet` takes an object with a list as `port`, not an object with a number"
+    assert finding.message == "`subnet` needs `port` to be a list, not a number"

@@ -130,7 +130,7 @@ def test_the_fix_of_a_cause_in_another_file_follows_its_local(tmp_path):
     at_cause, at_use, *_ = use.actions(use.text.index(".ip"))
     assert at_cause["title"] == "Use `flatten(…)` where `local.rows` is defined"
     assert cause.after(at_cause) == cause.text.replace(rows, f"flatten({rows})")
-    assert at_use["title"] == "Use `flatten(local.rows)`"
+    assert at_use["title"] == "Use `flatten(local.rows)` instead of `local.rows`"
 
 
 async def test_after_updating_references_a_message_mentions_moved_blocks(tmp_path):

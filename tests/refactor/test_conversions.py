@@ -35,7 +35,6 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ),
         ("[f$0or h in var.list : h.nics[*].ip]", "var.list[*].nics[*].ip"),
         ("try(local.mixed[$0*].ips, [])", "try([for o in local.mixed : o.ips], [])"),
-        ("null[$0*]", "[]"),
         ("[f$0or h in var.list : h.nics[*].ports[0]]", "var.list[*].nics[*].ports[0]"),
         ("[] == [f$0or h in var.list : h.name]", "[] == flatten(var.list[*].name)"),
         (

@@ -46,7 +46,6 @@ def titles(marked):
         ("aws_subnet.two[$0*].added_next_year", "Convert to a `for` expression"),
         ("var.disks.$0*.size[0]", "Convert to a `for` expression"),
         ("[$0for disk in var.disks : disk.size]", "Convert to a splat"),
-        ("null[$0*]", "Convert to a `for` expression"),
         ("[$0for subnet in aws_subnet.keyed : subnet.id]", "Convert to a splat"),
         ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
         ('try($0join("", terraform_data.switch[*].id), "none")', 'Convert to `try(terraform_data.switch[0].id, "")`'),

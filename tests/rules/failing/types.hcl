@@ -39,7 +39,19 @@ variable "on" { default = false }
 resource "terraform_data" "opt" { count = var.on ? 1 : 0 }
 locals {
   a = coalesce("", join("", terraform_data.opt[*].id)) # reported
+}
+
+### An operand of a block without instances
+variable "on" { default = false }
+resource "terraform_data" "opt" { count = var.on ? 1 : 0 }
+locals {
   b = !var.on && terraform_data.opt[0].id == "a" # reported
+}
+
+### An element of a block without instances
+variable "on" { default = false }
+resource "terraform_data" "opt" { count = var.on ? 1 : 0 }
+locals {
   c = element(flatten(terraform_data.opt[*].id), 0) # advised try(element(flatten(terraform_data.opt[*].id), 0), null)
 }
 
