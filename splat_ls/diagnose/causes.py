@@ -32,6 +32,7 @@ from splat_ls.syntax.nodes import (
     For,
     IndexStep,
     Number,
+    Object,
     TemplateFor,
     Traversal,
     Tuple,
@@ -49,6 +50,7 @@ class CauseKind(Enum):
     BRACKETS = "brackets around lists"
     NOT_EXPANDED = "a forgotten `...`"
     OPTIONAL_INSTANCE = "a forgotten `one`"
+    EMPTY_FALLBACK = "`on ? x : []`, where only the `[]` says that the result is a list"
     SWAPPED_VARIABLES = "`for value, key in …`"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
     PLACEHOLDER = "a `dynamic` block over `[1]`, whose content takes the 1 for an object"
@@ -68,7 +70,12 @@ class Cause:
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
-    detectors: list[Callable[[Context], Cause | None]] = [_swapped_variables, _one_object, _not_expanded]
+    detectors: list[Callable[[Context], Cause | None]] = [
+        empty_fallback,
+        _swapped_variables,
+        _one_object,
+        _not_expanded,
+    ]
     expected = site.failure.expected
     if expected is None or not would_parse_strings(site.failure.actual, expected):
         detectors.append(_nested_lists)
@@ -81,6 +88,22 @@ def possible_causes(site: ErrorSite) -> Iterator[Cause]:
         for suspect in filter(None, map(detect, parts)):
             if is_repaired_by(site, suspect.context, suspect.repair):
                 yield suspect
+
+
+def empty_fallback(fallback: Context) -> Cause | None:
+    """Suspects the `[]` of `fileexists(path) ? jsondecode(file(path)) : []`, whose other result can have any type."""
+    if not isinstance(fallback.node, Tuple | Object) or not isinstance(fallback.consumer, Conditional):
+        return None
+    optional = optional_collection(fallback.module, fallback.consumer)
+    if optional is None or optional.fallback is not fallback.outer.node:
+        return None
+    if fallback.value(optional.collection).type.kinds:
+        return None
+    if isinstance(fallback.node, Tuple):
+        message = "The fallback `[]` is a list, but the result is used as a map"
+        return Cause(CauseKind.EMPTY_FALLBACK, fallback, "{}", message=message)
+    message = "The fallback `{}` is a map, but the result is used as a list"
+    return Cause(CauseKind.EMPTY_FALLBACK, fallback, "[]", message=message)
 
 
 def _swapped_variables(source: Context) -> Cause | None:

@@ -23,6 +23,8 @@ class SharedCause:
     """With `calls`, the file in which the cause has a finding of its own."""
     has_repair: bool = field(default=False, compare=False)
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
+    is_here: bool = field(default=False, compare=False)
+    """Whether the finding is at the cause itself. It then stands for the uses in its file."""
 
 
 def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:

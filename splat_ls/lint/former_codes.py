@@ -15,7 +15,7 @@ from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
-from splat_ls.syntax.nodes import has_splat
+from splat_ls.syntax.nodes import Tuple, has_splat
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
 _ONCE_MISMATCHED: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
@@ -43,6 +43,8 @@ def former_codes(code: str, violation: Violation) -> Iterator[str]:
             yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
         case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
             yield "map-splat"  # `merge(module.site.*...)`
+        case Context(node=Tuple()) if violation.cause and violation.cause.is_here:
+            yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
         case Context() if code == "missing-splat" and context.consuming_function in _ONCE_MISMATCHED:
             yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
 

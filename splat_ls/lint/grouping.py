@@ -32,8 +32,7 @@ def by_cause(found: Iterable[Placed]) -> list[list[Placed]]:
 
 def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     """Returns the finding of the first use, as severe as the worst, with fixes for all of them."""
-    # A rule that's set to `hint` is off for the command line.
-    start, first = next((use for use in uses if use[1].severity is not Severity.HINT), uses[0])
+    start, first = min(uses, key=_rank)
     if first.cause is None:
         return start, first
     others = [finding.shifted(section - start) for section, finding in uses if finding is not first]
@@ -48,6 +47,13 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
         if other.severity.reaches(severity):
             severity = other.severity  # `--fail-level error` mustn't miss a use.
     return start, replace(first, severity=severity, other_uses=tuple(others))
+
+
+def _rank(use: Placed) -> tuple[bool, bool]:
+    """Puts a hint last, because the command line doesn't show it, and a finding at the cause itself first."""
+    _, finding = use
+    is_at_cause = finding.cause is not None and finding.cause.is_here
+    return finding.severity is Severity.HINT, not is_at_cause
 
 
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:

@@ -347,3 +347,36 @@ locals { a = [for host in var.hosts : host.nics][0].ip }
 #> manual: Use `[for host in var.hosts : host.nics[0].ip]`
 #> unsafe: Use `[for host in var.hosts : host.nics][0][*].ip`
 #> guess: Use `[for host in var.hosts : host.nics][0][0].ip` (only the first)
+
+### A type that only comes from an empty fallback points at the fallback
+output "size" { value = local.settings.size }
+locals { settings = var.on ? jsondecode(var.name) : [] }
+#>                                                  ^^ error type-mismatch: The fallback `[]` is a list, but the result is used as a map
+#> manual: Use `{}`
+
+locals {
+  rules = var.on ? {} : var.any
+#>                 ^^ error type-mismatch: The fallback `{}` is a map, but the result is used as a list
+#> manual: Use `[]`
+  all   = concat(local.rules, ["a"])
+}
+
+locals { size = (var.on ? var.any : []).size }
+#>                                  ^^ error type-mismatch: The fallback `[]` is a list, but the result is used as a map
+#> manual: Use `{}`
+
+### The fallback isn't the only thing that says so, or its type isn't the problem
+locals {
+  hosts = var.on ? var.hosts : []
+  name  = join(",", local.hosts.name)
+#>                  ^^^^^^^^^^^^^^^^ error missing-splat: `local.hosts` is a list, so it has no `name`
+#> unsafe: Use `local.hosts[*].name`
+}
+
+locals {
+  rules = var.on ? var.any : []
+  first = local.rules[0].port
+  name  = upper(local.rules)
+#>              ^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> manual: Use `[for o in local.rules : upper(o)]`
+}
