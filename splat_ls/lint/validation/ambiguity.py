@@ -1,27 +1,31 @@
-"""Recognizes valid fixes of code that the author may well have meant differently."""
+"""Recognizes valid fixes that may not be what the author meant, since code and types allow another reading."""
 
 from __future__ import annotations
 
 from splat_ls.diagnose.error_site import error_sites
 from splat_ls.diagnose.type_errors import is_declared
+from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
-from splat_ls.semantic.splats import plain_splat
+from splat_ls.semantic.splats import evaluated_splats, plain_splat
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,
     Conditional,
+    For,
     ObjectItem,
+    TemplateFor,
+    Traversal,
     Tuple,
     key_name,
     mentions,
 )
 from splat_ls.text.plurals import is_plural
-from splat_ls.value.type import SEQUENCES
+from splat_ls.value.type import MAPS, SEQUENCES, Kind
 
 
 def has_other_reading(before: Context, after: Context) -> bool:
@@ -31,7 +35,17 @@ def has_other_reading(before: Context, after: Context) -> bool:
         or _passes_list_for_one_value(before, after)
         or _may_lack_key(before, after)
         or _takes_key_of_outer_loop(before, after)
+        or _relies_on_unknown_key(before)
+        or _indexes_unknown_type(after)
+        or _passes_unknown_as_list(before, after)
     )
+
+
+def guesses_shape(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes all elements for `x.id`, though no use asks for them. It may lack a key instead."""
+    if not isinstance(before.node, Traversal) or not changes_shape(before, after):
+        return False
+    return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 
 def _overrides_default(before: Context) -> bool:
@@ -48,7 +62,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     new = after.value()
     if splat is None or not splat.source_value.is_map or not new.is_collection:
         return False
-    for use in final_uses(before, passes_on=is_one_of_results):
+    for use in final_uses(before, passes_on=_is_one_of_results):
         match use.consumer:
             case Call(name="format", expand=False):
                 return True  # `format("CN=%s", …)`
@@ -59,7 +73,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     return False
 
 
-def is_one_of_results(use: Context) -> bool:
+def _is_one_of_results(use: Context) -> bool:
     """Returns whether a conditional or `try` passes a value on as it is."""
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
@@ -104,3 +118,41 @@ def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
         return False
     names = [name for loop in after.enclosing_loops[:-1] for name in loop.names]
     return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)
+
+
+def _relies_on_unknown_key(before: Context) -> bool:
+    """Returns whether a fix for `maps.name` only passes because the type of a map doesn't tell its keys."""
+    for site in error_sites(before.attribute):
+        actual = site.failure.actual
+        if site.name and site.context.node is before.node and actual.is_sequence and actual.each.type.kind is Kind.MAP:
+            return site.name not in (actual.each.names or ())
+    return False
+
+
+def _indexes_unknown_type(after: Context) -> bool:
+    """Returns whether a fix has `values(x)[*].id["a"]` in it, which only passes because the type of `id` is unknown."""
+    inside = [splat for splat in evaluated_splats(after.attribute) if after.contains(splat.context)]
+    return any(splat.ends_in_untyped_index for splat in inside)
+
+
+def _passes_unknown_as_list(before: Context, after: Context) -> bool:
+    """Returns whether a fix turns `join(",", x.name)` into `x[0].name`, though nothing says that `name` is a list."""
+    reference = block_reference(before)
+    if reference is None or not isinstance(reference.key, AttributeStep) or after.value().type.kinds:
+        return False
+    parameter = parameter_for(after)
+    return parameter is not None and bool(parameter.type.kinds & SEQUENCES)
+
+
+def _takes_collection(use: Context) -> bool:
+    match use.consumer:
+        case For() | TemplateFor():
+            return use.consuming_loop is not None
+        case Traversal() | Call(expand=True):
+            return True
+        case Call():
+            parameter = parameter_for(use)  # `join(",", …)` has a list, but `jsonencode(…)` takes anything.
+            return parameter is not None and bool(parameter.type.kinds & (SEQUENCES | MAPS))
+        case None:
+            return bool(expectation(use.module, use.placed).type.kinds & (SEQUENCES | MAPS))
+    return False

@@ -11,7 +11,8 @@ from splat_ls.diagnose.causes import ANY_VALUE
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.syntax.nodes import Call, Expression, Literal, Object, Template, Tuple, children
+from splat_ls.semantic.splats import splats
+from splat_ls.syntax.nodes import Call, Expression, For, Literal, Object, Template, Traversal, Tuple, children
 from splat_ls.text.span import Span, TextEdit
 
 _MAX_ITEMS: Final = 20
@@ -44,6 +45,27 @@ def try_fix(subject: Context, fix: Fix) -> Trial | None:
     new_span = Span(before.span().start, before.span().end + _growth(edits)).shifted(shift)
     after = fixed.expression_at(new_span) or fixed.root
     return Trial(before.unwrapped, after, masked)
+
+
+def changes_shape(before: Context, after: Context) -> bool:
+    """Returns whether a fix writes a collection where the author may have expected something else."""
+    new = after.value()
+    if not new.is_collection:
+        return False
+    match before.node, after.node:
+        case (For(), For()) | (_, Call(name="coalesce")):
+            return False  # Only the loop variables are swapped, or null is replaced.
+        case Traversal(), _:
+            pass
+        case _:
+            return True
+    # A traversal that fails has no type, so its splats have to tell which shape was meant.
+    old_splats = splats(before)
+    if old_splats and not old_splats[0].site.each_steps:
+        return True  # `map[*]` works, and wraps the map in a list.
+    if isinstance(after.node, For):
+        return after.node.braces or not old_splats
+    return not isinstance(after.node, Traversal) or len(splats(after)) > len(old_splats)
 
 
 def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:

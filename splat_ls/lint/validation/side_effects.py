@@ -1,0 +1,224 @@
+"""Recognizes valid fixes that change what other code does, in a way that no failure would reveal."""
+
+from __future__ import annotations
+
+from splat_ls.diagnose.default_errors import missing_instance
+from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
+from splat_ls.intent.switches import is_switch
+from splat_ls.lint.validation.trial import changes_shape
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers
+from splat_ls.semantic.references import block_reference, whole_block
+from splat_ls.syntax.nodes import (
+    Call,
+    Conditional,
+    Expression,
+    For,
+    IndexStep,
+    ObjectItem,
+    Traversal,
+    Tuple,
+    children,
+)
+from splat_ls.value.failure import FailureKind
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Tristate, Value
+
+
+def has_side_effects(before: Context, after: Context) -> bool:
+    """Returns whether a fix changes the outcome of a test, or a value that other code relies on."""
+    return (
+        _flips_can(before)
+        or _conflicts_with_fallback(before, after)
+        or (changes_shape(before, after) and _has_unchecked_reader(before))
+        or _passes_nothing_to_resource(before, after)
+        or _reorders(before, after)
+        or _changes_working_reader(before, after)
+    )
+
+
+def may_change_keys(before: Context) -> bool:
+    """Returns whether a node goes into the keys of a `for_each` that works today, so that instances may exist."""
+    for site in (*error_sites(before.attribute), *error_sites(before.attribute.by_default)):
+        if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED:
+            return False
+    for use in final_uses(before, passes_on=_may_become_key):
+        if repetition_of(use.placed) is Repetition.FOR_EACH and use.is_for_each and _has_keys(use):
+            return True
+    return False
+
+
+def _may_become_key(use: Context) -> bool:
+    """Returns whether a value can affect keys through its consumer. The `b` of `for_each = { a = b }` can't."""
+    match use.consumer:
+        case For(braces=True, body=value) | ObjectItem(value=value) if value is use.node:
+            return not all(whole.is_for_each for whole in final_uses(use.parent))
+    return True
+
+
+def _has_keys(for_each: Context) -> bool:
+    value = for_each.value()
+    if value.type.kind is Kind.SET:
+        return value.each.type.kind in (Kind.STRING, Kind.UNKNOWN)
+    return not value.is_sequence and not value.error
+
+
+def _flips_can(context: Context) -> bool:
+    """Returns whether a fix turns a `can` from false to true, and so runs other code."""
+    reference = block_reference(context)
+    if reference and isinstance(reference.key, IndexStep):
+        return False  # `can(x[0])` tests for an instance, and still does with the right key.
+    return any(isinstance(parent, Call) and parent.name == "can" for parent in context.parents)
+
+
+def _conflicts_with_fallback(before: Context, after: Context) -> bool:
+    """Returns whether a fix gives `try(…, "none")` or a conditional another shape, or skips the fallback."""
+    fallbacks = _fallbacks(before)
+    if isinstance(after.node, Call) and after.node.name == "one" and before.enclosing_try:
+        return bool(fallbacks)  # `one` returns null instead of failing, so `try` would skip them.
+    new = after.value()
+    if not new.is_collection:
+        return False
+    # `try(var.hosts.name, {})` wasn't written for a list.
+    if new.is_sequence and changes_shape(before, after):
+        return not all(fallback.is_sequence for fallback in fallbacks)
+    return any(fallback.is_primitive for fallback in fallbacks)
+
+
+def _fallbacks(context: Context) -> list[Value]:
+    """Returns the other arguments of `try`, or the other result of a conditional, except for nulls."""
+    node = context.outer.node
+    match context.consumer:
+        case Call(name="try", arguments=results):
+            pass
+        case Conditional(yes=yes, no=no):
+            results = (yes, no)
+        case _:
+            return []
+    values = [context.value(result) for result in results if result is not node]
+    own = [value for value in values if not value.is_null]
+    return own or _fallbacks(context.outer.parent)  # `a ? "none" : (b ? x.id : null)`
+
+
+def _has_unchecked_reader(context: Context) -> bool:
+    """Returns whether a value reaches code that relies on its shape, but that validation can't see."""
+    uses = list(final_uses(context))
+    is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
+    if is_member and any(use.is_for_each for use in uses):
+        return True  # If the elements of `{ a = { ip = x[*].ip }, b = … }` differ in type, no use of them fails.
+    if context.enclosing_try and context.consuming_function != "try" and not all(use.enclosing_try for use in uses):
+        return True  # `try({ name = var.hosts.name }, { name = "none" })`
+    if any(is_opaque(use) for use in uses):
+        return True  # `jsonencode(x.id)`
+    # Callers can only rely on an output that works today.
+    outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
+    if context.enclosing_try:
+        return bool(outputs)  # It gives the fallback: `try(x.id, [])`.
+    if context.attribute.by_default.inference.failures:
+        return False
+    return any(not failures_at(output) for output in outputs)
+
+
+def _passes_nothing_to_resource(before: Context, after: Context) -> bool:
+    """Returns whether a resource gets null or an empty value with the defaults, where the plan used to fail.
+
+    That can mean anything: a firewall rule without targets applies to all hosts.
+    """
+    new = after.by_default
+    if not _is_nothing(new):
+        return False
+    if not _reads_switch(before) and not _fails_for_nothing(before):
+        return False  # `values(var.users)[*].mail` is empty if there are no users, as the author expects.
+    return _reaches_resource(new)
+
+
+def _is_nothing(context: Context) -> bool:
+    value = context.value()
+    return value.data in (None, "") or value.length == 0
+
+
+def _reads_switch(context: Context) -> bool:
+    """Returns whether a node reads from a block that has one instance or none, as if it had one."""
+    reference = block_reference(context)
+    return reference is not None and is_switch(context.module, reference.block)
+
+
+def _fails_for_nothing(context: Context) -> bool:
+    """Returns whether the defaults make a node or its consumer fail for a null, an empty list or a missing instance."""
+    for site in error_sites(context.attribute.by_default):
+        is_related = context.contains(site.context) or site.context.contains(context)
+        if is_related and (site.failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site)):
+            return True
+    return False
+
+
+def _reaches_resource(context: Context) -> bool:
+    """Returns whether a null or empty value ends up in an argument of a resource, also in a called module."""
+    for use in final_uses(context, passes_on=_passes_nothing_on):
+        is_argument = use.consumer is None and use.placed.blocks[0].type in REPEATED_BLOCKS
+        if not is_argument or use.guard.reach is Tristate.NO:
+            continue
+        if use.is_for_each:
+            continue  # An empty `for_each` just creates nothing.
+        called = use.attribute.called
+        if called is None:
+            return True
+        if any(_reaches_resource(reader) for reader in readers(called, use.attribute.child_variable)):
+            return True
+    return False
+
+
+def _passes_nothing_on(use: Context) -> bool:
+    """Returns whether a null or empty value goes into its consumer's result, instead of being replaced."""
+    if isinstance(use.consumer, Conditional) and use.guard.reach is Tristate.NO:
+        return False  # `var.id != null ? var.id : "default"`
+    if use.consuming_function in ("coalesce", "coalescelist"):
+        return use.node is children(use.parent.node)[-1]  # Any other argument has a fallback.
+    if is_kept_by_consumer(use):
+        return True
+    if has_trait(use.consuming_function, Trait.SERIALIZES):
+        return True
+    return isinstance(use.consumer, Expression) and _is_nothing(use.parent)  # `toset(…)`, `join(",", …)`
+
+
+def _reorders(before: Context, after: Context) -> bool:
+    """Returns whether a fix sorts a block's instances by key, where code relies on their positions."""
+    if isinstance(after.node, For) and after.node.braces:
+        return False  # `{ for k, o in x : k => o.id }` has no order.
+    for node, context in after.attribute.nodes(Traversal):
+        is_in_values = context.consuming_function == "values"
+        if not after.contains(context) or not (is_in_values or context.consuming_loop):
+            continue
+        block = whole_block(context, node)
+        if block and block.repetition is Repetition.FOR_EACH and not has_sorted_keys(context.module, block):
+            return is_used_by_position(before)
+    return False
+
+
+def _changes_working_reader(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes a level of lists from a local that other code reads without failing."""
+    match after.node:
+        case Call(name="flatten" | "one") | Call(expand=True) if before.value().is_sequence:
+            pass
+        case _:
+            return False
+    uses = [use for use in final_uses(before) if use.attribute.identity != before.attribute.identity]
+    for use in uses:
+        if use.consuming_function == "length":
+            return True  # It counts the teams in `local.users`, not the users, even next to a failure.
+        if use.placed.attribute.name == "for_each":
+            continue  # It's the readers of `each.value` that fail.
+        if not _fails(use):
+            return True  # `[for users in local.users : length(users)]`
+    return bool(uses) and is_used_by_position(before)
+
+
+def _fails(use: Context) -> bool:
+    """Returns whether a use fails, or something in its consumer does, if only with the defaults."""
+    whole = use.parent if use.consumer else use
+    sites = (*error_sites(use.attribute), *error_sites(use.attribute.by_default))
+    return any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
