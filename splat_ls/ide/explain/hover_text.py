@@ -39,7 +39,7 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
 
 def _is_type_evident(shape: Shape) -> bool:
     """Returns whether the value is shown whole, like `["a", "b"]`, but not `[(object({ … }))]`."""
-    if shape.value is None:
+    if shape.value is None or "set(" in str(shape.type):  # A set's value looks like a list.
         return False
     code = str(shape.value)
     return len(code) <= _WIDTH and "…" not in code

@@ -6,7 +6,7 @@ from collections.abc import Hashable
 
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.element_origin import nonempty_branch
-from splat_ls.ide.explain.wording import each_element_of, quoted_code
+from splat_ls.ide.explain.wording import each_element_of, key_noun, quoted_code
 from splat_ls.semantic.attribute_keys import Key, defining_keys
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
@@ -24,7 +24,10 @@ def key_sentence(collection: Context) -> str | None:
     code = quoted_code(key)
     if code is None:
         return None
-    sentence = f"The key: {code}, for {each_element_of(loop.inside(loop.node.source).unwrapped)}"
+    source = loop.inside(loop.node.source).unwrapped
+    if isinstance(key.node, Variable) and key.node.name == loop.node.key_name:
+        return f"The {key_noun(source.value(), key.node.name)} of {each_element_of(source)}"
+    sentence = f"The key: {code}, for {each_element_of(source)}"
     template = _template_of(key)
     return f"{sentence}. It's built as {template}" if template else sentence
 

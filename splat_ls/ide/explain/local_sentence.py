@@ -19,6 +19,7 @@ from splat_ls.text.markup import code_span
 from splat_ls.value.type import Kind
 
 _A_LIST: Final = re.compile(r"^(A|One) list\b")
+_A_SET: Final = re.compile(r"^A set\b")
 _MAX_DEFINITION: Final = 120
 """Longer code would push the type out of sight."""
 _MAX_SOURCES: Final = 4
@@ -77,7 +78,7 @@ def _contents(context: Context) -> str:
             if has_trait(name, Trait.CONVERTS) and context.value().type.kind is Kind.SET:
                 return _A_LIST.sub("A set", _contents(inner))
             if has_trait(name, Trait.CONVERTS) and context.value().is_collection:
-                return _contents(inner)
+                return _A_SET.sub("A list", _contents(inner))
         case For() | Traversal() if explanation := explain(context):
             return explanation.sentence
     return ""
