@@ -10,7 +10,7 @@ from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
+from splat_ls.intent.key_order import has_sorted_keys, is_used_as_number, is_used_by_position
 from splat_ls.lint.attribute_checker import Unchecked, check_guarded
 from splat_ls.lint.checker import check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
@@ -23,10 +23,10 @@ from splat_ls.module.resolve import repetition_of
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import dependents, final_uses, is_kept_by_consumer, is_opaque, variable_uses
-from splat_ls.semantic.references import indexed_list, number_of, whole_block
+from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
-from splat_ls.syntax.nodes import Binary, Call, For, IndexStep, Keyword, Number, TemplateFor, Traversal
+from splat_ls.syntax.nodes import Binary, Call, For, Keyword, TemplateFor, Traversal
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span, TextEdit
 from splat_ls.value.type import Kind
@@ -200,20 +200,7 @@ def _expects_positions(loop: Context, key: str, block: Declaration) -> bool:
     uses = list(variable_uses(loop, key))
     if not uses:  # `[for _, o in x : o.id]` only depends on the order.
         return not loop.value().is_map and not has_sorted_keys(loop.module, block)
-    return any(_is_used_as_number(use) for use in uses)
-
-
-def _is_used_as_number(use: Context) -> bool:
-    """Returns whether a loop's key is used like `n == 0`, `n + 1` or `var.zones[n]`."""
-    match use.consumer:
-        case Binary(operator="==" | "!=", left=left, right=right):
-            return isinstance(left, Number) or isinstance(right, Number)
-        case Binary() | Call(name="cidrhost" | "cidrsubnet" | "element"):
-            return True
-        case IndexStep() if indexed := indexed_list(use):
-            collection, _ = indexed
-            return use.by_default.value(collection).is_sequence  # `var.zones[n]`
-    return False
+    return any(is_used_as_number(use) for use in uses)
 
 
 def _as_list(context: Context, block: Declaration) -> str | None:

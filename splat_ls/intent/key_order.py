@@ -12,17 +12,19 @@ from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, readers_in_child
-from splat_ls.semantic.references import exact_address
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, parameter_for, readers_in_child
+from splat_ls.semantic.references import exact_address, indexed_list
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.render import before_splat, one_line
 from splat_ls.syntax.nodes import (
+    Binary,
     Call,
     For,
     FullSplatStep,
     IndexStep,
     LegacyIndexStep,
+    Number,
     Object,
     Traversal,
     Variable,
@@ -121,6 +123,21 @@ def is_used_by_position(context: Context) -> bool:
     if any(splat.site.rest for splat in splats(context)):
         return True  # `x.*.id[0]`
     return any(_takes_position(use, context) for use in final_uses(context, passes_on=_keeps_order))
+
+
+def is_used_as_number(use: Context) -> bool:
+    """Returns whether a loop's key is used like `n == 0`, `n + 1` or `var.zones[n]`."""
+    match use.consumer:
+        case Binary(operator="==" | "!=", left=left, right=right):
+            return isinstance(left, Number) or isinstance(right, Number)
+        case Binary():
+            return True
+        case Call() if parameter := parameter_for(use):
+            return parameter.type.kind is Kind.NUMBER  # `cidrsubnet(var.cidr, 8, n)`
+        case IndexStep() if indexed := indexed_list(use):
+            collection, _ = indexed
+            return use.by_default.value(collection).is_sequence  # `var.zones[n]`
+    return False
 
 
 def shows_order(context: Context) -> bool:

@@ -6,8 +6,10 @@ from dataclasses import replace
 
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.validation.ambiguity import guesses_shape, has_other_reading
-from splat_ls.lint.validation.side_effects import has_side_effects, may_change_keys
+from splat_ls.lint.validation.side_effects import has_side_effects, may_change_condition, may_change_keys
 from splat_ls.lint.validation.trial import Trial
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.resolve import repetition_of
 
 
 def judged(fix: Fix, trial: Trial) -> Fix:
@@ -16,11 +18,13 @@ def judged(fix: Fix, trial: Trial) -> Fix:
     after = trial.after
     changes_keys = may_change_keys(before)
     if changes_keys:
-        fix = replace(fix, remark="changes the keys" if before.is_for_each else "may change the keys")
+        # In a `count`, a remark that tells two readings apart says more.
+        remark = fix.remark if repetition_of(before.placed) is Repetition.COUNT else ""
+        fix = replace(fix, remark="changes the keys" if before.is_for_each else remark or "may change the keys")
     if fix.applicability not in (Applicability.UNSAFE, Applicability.UPDATE):
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after):
         return replace(fix, applicability=Applicability.MANUAL)
-    if changes_keys or guesses_shape(before, after):
+    if changes_keys or may_change_condition(before) or guesses_shape(before, after):
         return replace(fix, applicability=Applicability.UPDATE)
     return fix

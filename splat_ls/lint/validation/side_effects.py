@@ -42,14 +42,33 @@ def has_side_effects(before: Context, after: Context) -> bool:
 
 
 def may_change_keys(before: Context) -> bool:
-    """Returns whether a node goes into the keys of a `for_each` that works today, so that instances may exist."""
-    for site in (*error_sites(before.attribute), *error_sites(before.attribute.by_default)):
-        if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED:
-            return False
+    """Returns whether a node decides the instances of a block that works today, so that they may exist."""
+    if not _works_today(before):
+        return False
     for use in final_uses(before, passes_on=_may_become_key):
-        if repetition_of(use.placed) is Repetition.FOR_EACH and use.is_for_each and _has_keys(use):
+        repetition = repetition_of(use.placed)
+        if repetition in (Repetition.COUNT, Repetition.ENABLED):
+            return True  # `count = length([x[*].id])` is 1.
+        if repetition is not Repetition.FOR_EACH or not use.is_for_each:
+            continue
+        if _has_keys(use) or before.enclosing_try:  # `toset(try(var.sites[*].name, []))` works with the fallback.
             return True
     return False
+
+
+def may_change_condition(before: Context) -> bool:
+    """Returns whether a node goes into a condition that works today: `try(host.nmae, "") == "" ? a : b`."""
+    uses = final_uses(before, passes_on=lambda use: not _is_condition(use))
+    return _works_today(before) and any(map(_is_condition, uses))
+
+
+def _works_today(context: Context) -> bool:
+    sites = (*error_sites(context.attribute), *error_sites(context.attribute.by_default))
+    return all(site.failure.guard.is_caught or site.failure.kind is FailureKind.UNLISTED for site in sites)
+
+
+def _is_condition(use: Context) -> bool:
+    return isinstance(use.consumer, Conditional | For) and use.consumer.condition is use.outer.node
 
 
 def _may_become_key(use: Context) -> bool:

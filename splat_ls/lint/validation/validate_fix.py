@@ -205,8 +205,10 @@ def _place(cause: Context, use: Context) -> str:
     """Returns the words that say where a fix of a cause edits. Whoever replaced the underlined code would break it."""
     if cause.attribute.identity != use.attribute.identity:
         return f"in {attribute_name(cause)}"
-    if cause.contains(use) or use.unwrapped.node is cause.unwrapped.node:
+    if use.unwrapped.node is cause.unwrapped.node:
         return ""
+    if cause.contains(use):
+        return "for the whole loop" if isinstance(cause.node, For) else ""  # It swaps the loop's variables.
     return f"instead of {as_code(cause.text)}"
 
 

@@ -458,7 +458,7 @@ locals { a = [for key, site in var.sites : [for ip in site.ips : terraform_data.
 ### A reader that can't be checked gets the shape that was written, or another one
 locals { a = jsonencode([for site, name in var.sites : site.name]) }
 #>                                                     ^^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
-#> unsafe: Use `[for name, site in var.sites : site.name]`
+#> unsafe: Use `[for name, site in var.sites : site.name]` for the whole loop
 
 resource "other_thing" "this" { zones = ["${var.names}"] }
 #>                                      ^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
@@ -616,3 +616,18 @@ locals {
 #> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(length(local.users) > 0 ? tolist(local.users) : [])`
 }
+
+### A `count`, a condition or an empty `for_each` that works isn't changed unseen
+resource "terraform_data" "this" { count = contains([var.hosts[*].name], "a") ? 0 : 1 }
+#>                                                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `var.hosts[*].name` (without the brackets)
+
+locals { a = try(var.host.nmae, "") == "" ? 1 : 2 }
+#>               ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)
+#> update: Use `var.host.name`
+
+resource "terraform_data" "this" { for_each = toset(try(var.sites[*].name, [])) }
+#>                                                      ^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> update: Use `values(var.sites)[*].name` (may change the keys)
+#> update: Use `[for o in var.sites : o.name]` (may change the keys)
+#> update: Use `{ for k, o in var.sites : k => o.name }` (may change the keys)

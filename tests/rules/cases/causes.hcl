@@ -56,13 +56,13 @@ output "a" { value = [var.name, var.name, var.name, local.host.size] }
 ### Swapped loop variables
 locals { a = [[for name in var.hosts : name.port], [for site, name in var.sites : site.ips]] }
 #>                                                                                ^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
-#> unsafe: Use `[for name, site in var.sites : site.ips]`
+#> unsafe: Use `[for name, site in var.sites : site.ips]` for the whole loop
 
 locals { a = [var.host.nmae, [for site, name in var.sites : site.ips]] }
 #>            ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
 #> unsafe: Use `var.host.name`
 #>                                                          ^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
-#> unsafe: Use `[for name, site in var.sites : site.ips]`
+#> unsafe: Use `[for name, site in var.sites : site.ips]` for the whole loop
 
 ### The loop variables aren't swapped
 locals { a = [for name, site in var.sites : [name.ips, site.name]] }
@@ -194,7 +194,7 @@ resource "other_thing" "this" {
 ### An inner loop with the same variable says nothing about the outer one.
 locals { a = [for site, name in var.sites : [site.name, [for name in var.hosts : name.port]]] }
 #>                                           ^^^^^^^^^ warning unknown-attribute: The key comes first, so `site` isn't the element
-#> unsafe: Use `[for name, site in var.sites : [site.name, [for name in var.hosts : name.port]]]`
+#> unsafe: Use `[for name, site in var.sites : [site.name, [for name in var.hosts : name.port]]]` for the whole loop
 
 ### A placeholder is only the cause if the block reads an attribute of it
 resource "other_thing" "this" {

@@ -135,7 +135,7 @@ resource "terraform_data" "this" { for_each = [var.names, var.zones][var.pick] }
 resource "terraform_data" "this" {
   for_each = { for site, name in var.sites : name => site.name }
 #>                                           ^^^^ warning type-mismatch: The key comes first, so `site` isn't the element
-#> unsafe: Use `{ for name, site in var.sites : name => site.name }`
+#> unsafe: Use `{ for name, site in var.sites : name => site.name }` for the whole loop
   input    = each.key
 }
 
@@ -196,4 +196,19 @@ resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
   lifecycle { replace_triggered_by = [terraform_data.named[each.key]] }
+}
+
+### A key that's used as a position stays one
+resource "terraform_data" "this" {
+  for_each = var.names
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.names : i => o }`
+  input    = var.names[each.key]
+}
+
+resource "terraform_data" "this" {
+  for_each = var.names
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.names : i => o }`
+  input    = cidrsubnet("10.0.0.0/8", 8, each.key)
 }
