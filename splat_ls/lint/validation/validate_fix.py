@@ -107,7 +107,13 @@ class _Validator:
         if placed not in attributes_in(placed.blocks[0]):
             return None  # An override file has replaced it.
         subject = AttributeContext(self._attribute.module, placed).context_of(context.node)
-        fix = self._validate(candidate, subject, uses_defaults=True)
+
+        def validate(local: AttributeContext) -> tuple[Fix | None]:
+            cause = local.context_of(context.node)
+            return (_Validator(local, self._rules)._validate(candidate, cause, uses_defaults=True),)
+
+        # Each file with a use asks for it, and validating it checks all uses.
+        (fix,) = subject.attribute.cached((_Validator, placed.start, candidate, *self._rules), validate)
         return fix and replace(fix.shifted(-placed.start), local=owner_address(placed))
 
     def _validate(self, fix: Fix, subject: Context, *, uses_defaults: bool) -> Fix | None:
