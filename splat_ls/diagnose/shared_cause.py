@@ -23,6 +23,8 @@ class SharedCause:
     """With `calls`, the file in which the cause has a finding of its own."""
     has_repair: bool = field(default=False, compare=False)
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
+    is_switch: bool = field(default=False, compare=False)
+    """Whether the use fails for a block or splat that the variables leave empty."""
     is_here: bool = field(default=False, compare=False)
     """Whether the finding is at the cause itself. It then stands for the uses in its file."""
 
@@ -38,4 +40,4 @@ def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
 
 def cause_in_variables(variables: Sequence[str]) -> SharedCause | None:
     """Returns the cause that's the values of some variables together, None if there are none."""
-    return SharedCause(variables[0], tuple(variables[1:])) if variables else None
+    return SharedCause(variables[0], tuple(variables[1:]), is_switch=True) if variables else None

@@ -49,11 +49,11 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     return start, replace(first, severity=severity, other_uses=tuple(others))
 
 
-def _rank(use: Placed) -> tuple[bool, bool]:
-    """Puts a hint last, because the command line doesn't show it, and a finding at the cause itself first."""
+def _rank(use: Placed) -> tuple[bool, ...]:
+    """Puts a use last if its rule is set to less than a warning, and a finding at the cause itself first."""
     _, finding = use
     is_at_cause = finding.cause is not None and finding.cause.is_here
-    return finding.severity is Severity.HINT, not is_at_cause
+    return finding.severity is Severity.HINT, not finding.severity.reaches(Severity.WARNING), not is_at_cause
 
 
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:

@@ -143,3 +143,27 @@ def test_reordering_or_deleting_blocks_brings_back_no_accepted_finding(splat_ls,
         splat_ls.write({name: "".join(rng.sample(kept, len(kept)))})
         assert found(splat_ls, "--baseline b.json") == []
         assert found(splat_ls, f"--baseline b.json {name}") == []
+
+
+def test_ignoring_a_file_leaves_a_switch_in_the_others(splat_ls):
+    uses = [USES["switch"][0], USES["flatten"][0]]
+    splat_ls.write({"main.tf": DECLARATIONS, "a.tf": "# splat-ls: ignore-file\n" + "".join(map(output, "ab", uses))})
+    splat_ls.write({"b.tf": "".join(map(output, "cd", uses))})
+    assert found(splat_ls) == [("b.tf", 1, "fails-by-default")]
+
+
+def test_a_rule_that_is_turned_down_takes_no_other_severity(splat_ls):
+    splat_ls.write({"main.tf": DECLARATIONS, "a.tf": "".join(map(output, "ab", reversed(USES["null"])))})
+    splat_ls.write({".splat-ls.toml": '[rules]\nnullable-list-splat = "information"\n'})
+    assert found(splat_ls) == [("a.tf", 2, "fails-by-default")]
+
+
+def test_an_entry_of_a_linked_file_counts_in_each_module(splat_ls):
+    line = output("a", USES["flatten"][0])
+    for module in ("one", "two"):
+        splat_ls.write({f"{module}/main.tf": DECLARATIONS + output("b", USES["flatten"][1])})
+    entry = {"path": "one/a.tf", "code": "missing-splat", "text": line.strip(), "count": 1}
+    splat_ls.write({"one/a.tf": line, "old.json": json.dumps({"version": 1, "findings": [entry]})})
+    os.symlink("../one/a.tf", "two/a.tf")
+    assert found(splat_ls) != []
+    assert found(splat_ls, "--baseline old.json") == []
