@@ -1,10 +1,11 @@
-"""The start of a valid name isn't reported while it's being typed."""
+"""Half-typed code isn't reported. Without an event loop, the author pauses after each edit."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.server.editor import Editor
+from tests.workspace.support import write
 
 TEXT = 'variable "hosts" { type = list(object({ name = string })) }\nlocals {\n  a = sort(var.hosts[*].)\n}\n'
 UNKNOWN = ["unknown-attribute"]
@@ -46,3 +47,133 @@ def test_the_finding_appears_when_the_author_moves_on(tmp_path, next_step):
             file.close()
             editor.open("main.tf", file.text)
     assert file.codes == UNKNOWN
+
+
+@pytest.fixture
+async def editor(tmp_path, monkeypatch):
+    """An editor with an event loop, whose author never pauses."""
+    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
+    return Editor(tmp_path, options={"diagnostics": {"delay": 1}})
+
+
+async def checked(editor, file):
+    """Returns the codes of the first findings that are published for the file's text."""
+    await editor.until(lambda: file.checked == file.version)
+    return file.codes
+
+
+async def opened(editor, text, name="main.tf"):
+    file = editor.open(name, text)
+    await checked(editor, file)
+    return file
+
+
+@pytest.mark.parametrize("next_step", ["save", "edit", "edit another file", "open another file"])
+async def test_a_new_finding_waits_until_the_author_moves_on(editor, next_step):
+    other = await opened(editor, "", "other/main.tf")
+    file = await opened(editor, TEXT)
+    file.replace(".)", ".x)")
+    assert await checked(editor, file) == []
+    file.replace("sort(", "sort(\n")
+    assert await checked(editor, file) == [], "it's still the same attribute"
+    match next_step:
+        case "save":
+            file.save()
+        case "edit":
+            file.replace("\n}", "\n\n}")
+        case "edit another file":
+            other.edit((0, 0, "\n"))
+        case "open another file":
+            editor.open("new.tf", "")
+    await editor.until(lambda: file.codes == UNKNOWN)
+
+
+async def test_a_pause_ends_the_wait(tmp_path):
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 1}})
+    file = await opened(editor, TEXT)
+    file.replace(".)", ".x)")
+    await editor.until(lambda: file.codes == UNKNOWN)
+
+
+async def test_nothing_waits_without_a_delay(tmp_path):
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}})
+    file = await opened(editor, TEXT)
+    file.replace(".)", ".x)")
+    assert await checked(editor, file) == UNKNOWN
+
+
+async def test_pasted_lines_do_not_wait(editor):
+    file = await opened(editor, TEXT)
+    file.replace(".)", ".x)\n  b = 1")
+    assert await checked(editor, file) == UNKNOWN
+
+
+async def test_a_quick_fix_does_not_wait(editor):
+    file = await opened(editor, TEXT)
+    file.replace("[*].)", ".*.name)")
+    assert await checked(editor, file) == []
+    fix = file.actions(file.text.index("*"), only=["quickfix"])[0]
+    assert "sort(var.hosts[*].name)" in file.after(fix)
+
+
+async def test_old_findings_stay_until_they_are_fixed(editor):
+    file = await opened(editor, TEXT.replace("[*].)", ".*.name)\n  b = var.hosts.*.name"))
+    file.replace("sort(", "sort( ")
+    assert await checked(editor, file) == ["legacy-splat", "legacy-splat"]
+    file.replace(".*", "[*]")
+    assert await checked(editor, file) == ["legacy-splat"]
+    file.replace("[*]", ".*")
+    assert await checked(editor, file) == ["legacy-splat", "legacy-splat"], "it was there before the typing"
+
+
+async def test_findings_from_before_the_first_check_do_not_wait(editor, monkeypatch):
+    monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
+    file = editor.open("main.tf", TEXT.replace(".)", ".x)"))
+    assert editor.published == []
+    file.replace("sort(", "sort( ")
+    assert await checked(editor, file) == UNKNOWN
+
+
+async def test_a_finding_moves_to_the_next_use_of_its_cause_at_once(editor):
+    uses = "locals {\n  a = terraform_data.a[0].id\n  b = terraform_data.a[0].id\n}\n"
+    cause = 'variable "on" { default = false }\nresource "terraform_data" "a" { count = var.on ? 1 : 0 }\n'
+    file = await opened(editor, uses + cause)
+    assert file.codes == ["fails-by-default"]
+    file.replace("[0]", "[*]")
+    assert await checked(editor, file) == ["fails-by-default"]
+    assert file.findings[0]["range"]["start"]["line"] == 2
+
+
+async def test_new_findings_in_other_files_wait_too(editor):
+    use = await opened(editor, "locals { id = terraform_data.a.id }\n", "use.tf")
+    file = await opened(editor, 'resource "terraform_data" "a" {\n  \n}\n')
+    editor.checked.clear()
+    file.replace("  ", "  count = 2")
+    assert await checked(editor, use) == []
+    file.save()
+    await editor.until(lambda: use.codes == ["wrong-instance-key"])
+
+
+async def test_old_findings_stay_in_a_link_to_the_edited_file(editor, tmp_path):
+    text = "locals {\n  a = 1\n  b = var.hosts.*.name\n}\n"
+    write(tmp_path, {"a/main.tf": text, "b/other.tf": ""})
+    (tmp_path / "b/main.tf").symlink_to(tmp_path / "a/main.tf")
+    file = await opened(editor, text, "a/main.tf")
+    editor.open("b/other.tf", "")
+    await editor.until(lambda: editor.codes("b/main.tf"))
+    editor.published.clear()
+    file.edit((text.index("1") + 1, text.index("1") + 1, "\n"))
+    await editor.until(lambda: "b/main.tf" in editor.published)
+    assert editor.codes("b/main.tf") == ["legacy-splat"]
+
+
+async def test_closed_callers_are_checked_when_the_typing_has_ended(editor, tmp_path):
+    write(tmp_path, {"a/main.tf": 'module "m" { source = "../child" }\nlocals { ids = module.m.o[*].id }\n'})
+    child = await opened(editor, 'output "o" { value = { a = { id = 1 } } }\n', "child/main.tf")
+    await editor.until(lambda: editor.codes("a/main.tf") == ["map-splat"])
+    for old, new in [("{ a = { id = 1 } }", "[{ id = 1 }]"), ("1", "2")]:
+        child.replace(old, new)
+        await checked(editor, child)
+    assert editor.codes("a/main.tf") == ["map-splat"]
+    child.save()
+    await editor.until(lambda: editor.codes("a/main.tf") == [])

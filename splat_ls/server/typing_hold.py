@@ -1,0 +1,86 @@
+"""Holds back new findings while an attribute is being typed: `each.value` is about to become `each.value.zone`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+from splat_ls.lint.finding import Placed
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Offset, TextEdit
+
+_MAX_PAUSE_SECONDS: Final = 1.5
+_PAUSE_IN_DELAYS: Final = 10
+
+
+class _Key(NamedTuple):
+    """Identifies a finding across edits, even of its own attribute."""
+
+    code: str
+    message: str
+    attribute_start: Offset
+
+
+class TypingHold:
+    """A finding that's new since the author came to an attribute follows from typing there, whatever file it's in."""
+
+    def __init__(self) -> None:
+        self._place: tuple[str, Offset] | None = None  # The file, and the start of the attribute's first line.
+        self._latest: dict[str, set[_Key]] = {}  # By path, the findings of the last check.
+        self._old: dict[str, set[_Key]] = {}  # By path, the findings from before the typing.
+
+    @property
+    def is_typing(self) -> bool:
+        return self._place is not None
+
+    def record_edit(self, path: str, tree: Tree, edit: TextEdit) -> None:
+        """Starts or continues the typing. `tree` is the file after the edit."""
+        start = edit.span.start + len(edit.text)
+        if found := tree.attribute_at(start):
+            number, placed = found
+            start = tree.starts[number] + placed.start
+        place = path, tree.text.rfind("\n", 0, start) + 1
+        if place != self._place:
+            self._old = dict(self._latest)
+        is_pasted = "\n" in edit.text.strip()
+        self._place = None if is_pasted else place
+
+    def shift(self, path: str, edit: TextEdit) -> None:
+        """Moves the known findings of a file along with an edit."""
+        for keys in (self._latest, self._old):
+            if path in keys:
+                keys[path] = {_shifted(key, edit) for key in keys[path]}
+
+    def release(self) -> None:
+        self._place = None
+
+    def forget(self, path: str) -> None:
+        self._latest.pop(path, None)
+        self._old.pop(path, None)
+
+    def let_through(self, path: str, findings: Sequence[Placed]) -> Sequence[Placed]:
+        """Records all findings of a file, and returns those that don't have to wait."""
+        keys = [_keys(placed) for placed in findings]
+        self._latest[path] = set().union(*keys)
+        if not self.is_typing:
+            return findings
+        old = self._old.setdefault(path, self._latest[path])  # The typing may have begun before the first check.
+        return [placed for placed, uses in zip(findings, keys, strict=True) if not old.isdisjoint(uses)]
+
+
+def pause_seconds(delay_seconds: float) -> float:
+    """Returns how long a pause ends the typing. Whoever turns off the delay wants all findings at once."""
+    return min(_PAUSE_IN_DELAYS * delay_seconds, _MAX_PAUSE_SECONDS)
+
+
+def _keys(placed: Placed) -> list[_Key]:
+    """Returns a key for each use of a finding's cause. Once the first is repaired, the finding moves to the next."""
+    section_start, finding = placed
+    return [_Key(use.code, use.message, section_start + use.anchor) for use in (finding, *finding.other_uses)]
+
+
+def _shifted(key: _Key, edit: TextEdit) -> _Key:
+    if key.attribute_start < edit.span.end:
+        return key
+    growth = len(edit.text) - (edit.span.end - edit.span.start)
+    return _Key(key.code, key.message, key.attribute_start + growth)
