@@ -32,8 +32,7 @@ class Caches:
         caches = Caches.empty()
         caches.own.entries = self.own.surviving(changed)
         caches.by_default.entries = self.by_default.surviving(changed)
-        if not changed:
-            caches.inputs.entries = self.inputs.entries  # They record no dependencies, so any change drops them all.
+        caches.inputs.entries = self.inputs.surviving(changed)
         return caches
 
     def for_plan(self, cache: QueryCache) -> Caches:

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Protocol, TypeAlias
 
-from splat_ls.module.declaration import Declaration, Repetition
-from splat_ls.module.queries import QueryCache
+from splat_ls.module.declaration import Declaration, Repetition, owner_address
+from splat_ls.module.queries import ANY_EDIT, QueryCache
 from splat_ls.module.resolve import Resolver, address_of, repeating_blocks, repetition_arguments, resource_of_self
 from splat_ls.module.values import output_names
 from splat_ls.syntax.items import PlacedAttribute
@@ -28,7 +28,7 @@ class _Module(Resolver, Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Inputs:
-    """The variables that the parts of a module read, directly or not."""
+    """The variables that the parts of a module read, directly or not. The cache records each answer's dependencies."""
 
     _module: _Module
     _cache: QueryCache
@@ -36,7 +36,9 @@ class Inputs:
     def of_attribute(self, placed: PlacedAttribute) -> Variables:
         """Includes the variables that decide the instances of the blocks around the attribute."""
         placed = self._module.current(placed)
-        return self._cache.get((placed.attribute, placed.blocks), partial(self._of_attribute, placed))
+        is_local = placed.blocks[0].type == "locals"  # Its block is replaced with each edit of another local.
+        key = placed.attribute if is_local else (placed.attribute, placed.blocks)
+        return self._cache.get(key, partial(self._of_attribute, placed))
 
     def of_address(self, address: str) -> Variables:
         if address.startswith("var."):
@@ -45,14 +47,19 @@ class Inputs:
 
     def of_output(self, call: str, name: str) -> Variables:
         """Only follows the arguments that the output reads, so two calls can pass each other their outputs."""
-        declaration = self._module.declaration(f"module.{call}")
+        declaration = self._declaration(f"module.{call}")
         if declaration and declaration.repetition is Repetition.SINGLE:
             child = self._module.child(call)
             if child and child.declaration(f"output.{name}"):
                 return self._of_arguments(declaration, read=child.inputs.of_address(f"output.{name}"))
         return self.of_address(f"module.{call}")
 
+    def _declaration(self, address: str) -> Declaration | None:
+        self._cache.tracker.record((address,))
+        return self._module.declaration(address)
+
     def _of_attribute(self, placed: PlacedAttribute) -> Variables:
+        self._cache.tracker.record((owner_address(placed) or ANY_EDIT,))
         repetitions = repetition_arguments(self._module, repeating_blocks(placed))
         parts = [self.of_attribute(repetition) for repetition in repetitions]
         if placed.attribute.value:
@@ -72,7 +79,7 @@ class Inputs:
         return self.of_address(address)
 
     def _of_declaration(self, address: str) -> Variables:
-        declaration = self._module.declaration(address)
+        declaration = self._declaration(address)
         if declaration is None:
             return frozenset()
         parts = [self.of_attribute(placed) for placed in map(declaration.placed, declaration.arguments) if placed]

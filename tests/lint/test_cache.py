@@ -9,7 +9,8 @@ import pytest
 
 from splat_ls.lint.cache import FindingCache
 from splat_ls.lint.checker import in_file
-from splat_ls.lint.settings import Settings
+from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Settings, Severity
 from splat_ls.module.locations import locate
 from splat_ls.rules import RULES
 from splat_ls.text.span import Span, TextEdit, apply_edits, difference
@@ -18,6 +19,7 @@ from tests.rules.support import files_of
 from tests.support.engine import SEED
 
 ROOT = "mem://w/"
+DEFAULTS = Settings()
 SWAPS = [
     (r"\bfalse\b", "true"),
     (r"\btrue\b", "false"),
@@ -39,10 +41,10 @@ def workspace_of(files):
     return workspace
 
 
-def published(workspace, cache, name="main.tf"):
+def published(workspace, cache, name="main.tf", settings=DEFAULTS):
     path = ROOT + name
     module = workspace.module(path)
-    found, unchecked = cache.check(workspace.tree(path), module, Settings())
+    found, unchecked = cache.check(workspace.tree(path), module, settings)
     assert not unchecked
     return [(finding, finding.origin and locate(module, finding.origin)) for finding in in_file(found)]
 
@@ -126,6 +128,13 @@ def test_only_the_readers_of_an_edit_are_checked_again(old, new, kept):
             '"a"',
             id="a test file sets another value",
         ),
+        pytest.param(
+            {"main.tf": "locals { ids = terraform_data[*].id }\n", "b.tf": 'resource "other" "a" { count = 1 }\n'},
+            "b.tf",
+            "other",
+            "terraform_data",
+            id="the first block of a type",
+        ),
     ],
 )
 def test_an_edit_elsewhere_changes_a_finding(files, name, old, new):
@@ -136,3 +145,33 @@ def test_an_edit_elsewhere_changes_a_finding(files, name, old, new):
     replace_in(workspace, name, old, new)
     fresh = workspace_of({**files, name: files[name].replace(old, new)})
     assert before != published(workspace, cache, checked) == published(fresh, FindingCache(RULES), checked)
+
+
+class Recorder(Rule):
+    """Finds nothing, but records the attributes that are checked."""
+
+    code = "recorder"
+    severity = Severity.ERROR
+
+    def __init__(self):
+        self.checked = []
+
+    def check(self, attribute):
+        self.checked.append(attribute.placed.attribute.text)
+        yield from ()
+
+
+@pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
+def test_no_finding_is_checked_again_after_an_unrelated_edit(rule):
+    """Otherwise, each finding would slow down each keystroke."""
+    files = files_of(rule.examples)
+    files["main.tf"] += "\nlocals {\n  unrelated = 1 + 1\n}\n"
+    workspace = workspace_of(files)
+    recorder = Recorder()
+    cache = FindingCache([*RULES, recorder])
+    settings = Settings({rule.code: Severity.ERROR})
+    assert rule.code in [finding.code for finding, _ in published(workspace, cache, settings=settings)]
+    recorder.checked.clear()
+    replace_in(workspace, "main.tf", "unrelated = 1 + 1", "unrelated = 1 + 2")
+    published(workspace, cache, settings=settings)
+    assert recorder.checked == ["unrelated = 1 + 2"]
