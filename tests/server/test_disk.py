@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 
 import pytest
 
@@ -92,3 +93,26 @@ def test_a_var_file_that_does_not_parse_gets_one_warning(tmp_path):
     editor.open("main.tf", SWITCH).save()
     (message,) = editor.messages
     assert "prod.tfvars:1: Can't parse this value" in message
+
+
+def test_a_keystroke_does_not_read_the_disk(tmp_path, monkeypatch):
+    write(tmp_path, {**INSTALLED, "switch.tf": SWITCH, "prod.tfvars": "on = false\n", ".splat-ls.toml": ""})
+    (tmp_path / "terraform.tfvars").symlink_to(tmp_path / "missing.tfvars")
+    editor = Editor(tmp_path, settings={"var-files": ["prod.tfvars", "test.tfvars"]})
+    file = editor.open("main.tf", CALL + "# A comment")
+    accessed = []
+
+    def recording(function):
+        def record(path, *arguments, **options):
+            accessed.append(path)
+            return function(path, *arguments, **options)
+
+        return record
+
+    for name in ("stat", "lstat", "scandir"):
+        monkeypatch.setattr(os, name, recording(getattr(os, name)))
+    file.replace("A comment", "Another comment")
+    assert (file.checked, file.codes, editor.codes("switch.tf")) == (2, ["map-splat"], ["fails-by-default"])
+    assert accessed == []
+    file.save()
+    assert accessed

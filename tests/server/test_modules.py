@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -84,7 +85,7 @@ def test_changes_that_the_editor_does_not_report(tmp_path, watches):
     assert editor.codes("a.tf") == []
     write(tmp_path, {"a.tf": OLD})
     (tmp_path / "b.tf").unlink()
-    file.edit((0, 0, "\n"))
+    file.close()
     assert (editor.codes("a.tf"), editor.codes("b.tf")) == (["legacy-splat"], [])
 
 
@@ -219,18 +220,32 @@ def test_callers_with_unusual_sources(editor, tmp_path, source, codes):
     assert editor.codes("a.tf") == codes
 
 
-def test_a_comment_moves_related_locations_but_does_not_recheck_callers(editor, tmp_path):
+async def test_a_comment_moves_related_locations_but_does_not_recheck_callers(tmp_path):
     call = 'module "m" { source = "../child" }\n'
     mistake = "locals { ids = module.m.o[*].id }\n"
     write(tmp_path, {"a/a.tf": call + mistake, "b/b.tf": call})
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}}, poll_seconds=0.01)
     child = editor.open("child/a.tf", 'output "o" {\n  value = {\n    a = { id = "x" }\n  }\n}\n')
-    write(tmp_path, {"b/b.tf": call + mistake})  # Not reported to the server, so only a new check finds it.
 
-    child.edit((0, 0, "# Above the block\n"))
+    def points_to_output(line):
+        findings = editor.findings.get((tmp_path / "a/a.tf").as_uri(), [])
+        places = [(each["range"], each["relatedInformation"][0]["location"]["range"]) for each in findings]
+        output = child.position(child.text.index("output"))
+        return [(own["start"]["line"], related["start"]) for own, related in places] == [(line, output)]
+
+    await editor.until(partial(points_to_output, 1))
+    write(tmp_path, {"a/a.tf": call + "\n" + mistake})
+    await editor.until(partial(points_to_output, 2))  # The server polls, so the first check is over.
+
+    # Polling skips callers without findings, so only a new check finds the mistake in `b`.
+    write(tmp_path, {"a/a.tf": call + mistake, "b/b.tf": call + mistake})
+    await editor.until(partial(points_to_output, 1))
+
     child.replace("    a =", "    # Inside the value\n    a =")
     child.replace("\n  }", "\n  } # After the value")
-    (finding,) = editor.findings[(tmp_path / "a/a.tf").as_uri()]
-    assert finding["relatedInformation"][0]["location"]["range"]["start"] == child.position(child.text.index("output"))
+    for _ in range(2):
+        child.edit((0, 0, "# Above the block\n"))
+        await editor.until(partial(points_to_output, 1))
     assert editor.codes("b/b.tf") == []
     child.replace("x", "x # Not a comment")
-    assert editor.codes("b/b.tf") == ["map-splat"]
+    await editor.until(lambda: editor.codes("b/b.tf") == ["map-splat"])
