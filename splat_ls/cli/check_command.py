@@ -20,7 +20,7 @@ from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
-from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path, without_reported_causes
+from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
 from splat_ls.cli.targets import STDIN, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
@@ -58,7 +58,6 @@ def check_command(options: CheckOptions) -> int:
     # A change can break a caller, but it's no reason to complain about the caller's style.
     in_callers = _findings(linter, caller_files, jobs)
     reports += [report for report in in_callers if report.finding.severity.reaches(Severity.WARNING)]
-    reports = without_reported_causes(reports, files + caller_files)
 
     last_line = None
     if options.baseline:

@@ -12,7 +12,7 @@ from splat_ls.cli.linked_findings import Links
 from splat_ls.cli.linter import CheckedFile, Linter, catching_crashes
 from splat_ls.cli.parallel import with_progress
 from splat_ls.cli.problem import Problems
-from splat_ls.cli.report import Report, without_reported_causes
+from splat_ls.cli.report import Report
 from splat_ls.fixes.fix import Fix, compatible
 from splat_ls.module.file_names import module_folder
 from splat_ls.text.span import apply_edits
@@ -92,8 +92,7 @@ class Fixer:
 
     def reports(self) -> list[Report]:
         """Returns the current findings."""
-        reports = self._links.merge(report for checked in self._check() for report in checked.reports)
-        return without_reported_causes(reports, self._links.files)
+        return self._links.merge(report for checked in self._check() for report in checked.reports)
 
     def problems(self) -> Problems:
         """Returns the current problems of the files."""

@@ -94,16 +94,16 @@ NET = 'resource "terraform_data" "m" { for_each = toset(["a"]) }\n' + output("al
 PROD = 'module "net" { source = "../net" }\n' + "".join(output(name, "module.net.all[*].id") for name in "ab")
 
 
-def test_a_cause_in_a_called_module_is_reported_there_or_else_at_its_use(splat_ls):
+def test_a_cause_in_a_called_module_is_also_reported_once_in_its_caller(splat_ls):
     splat_ls.write({"net/net.tf": NET % "", "prod/prod.tf": PROD})
-    assert found(splat_ls) == [("net.tf", 2, "map-splat")]
+    assert found(splat_ls) == [("net.tf", 2, "map-splat"), ("prod.tf", 2, "unknown-attribute")]
     assert found(splat_ls, "prod") == [("prod.tf", 2, "unknown-attribute")]
 
 
 def test_what_hides_a_cause_in_a_called_module_hides_its_uses(splat_ls):
     splat_ls.write({"net/net.tf": NET % "", "prod/prod.tf": PROD})
     assert found(splat_ls, "prod --ignore map-splat") == []
-    splat_ls("check --baseline b.json")
+    splat_ls("check net --baseline b.json")
     assert found(splat_ls, "prod --baseline b.json") == []
     splat_ls.write({"net/net.tf": NET % " # splat-ls: ignore[map-splat]"})
     assert found(splat_ls, "prod") == []
