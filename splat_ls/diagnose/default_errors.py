@@ -6,18 +6,20 @@ import os
 from collections.abc import Sequence
 from typing import Final
 
-from splat_ls.diagnose.error_site import ErrorKind, ErrorSite, error_sites
+from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.messages import as_code
 from splat_ls.diagnose.type_errors import is_intended
-from splat_ls.module.declaration import Repetition, owner_address, tfvars_address
+from splat_ls.diagnose.value_source import Source, is_certain_with, source_of, with_values
+from splat_ls.module.declaration import owner_address, tfvars_address
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext
 from splat_ls.semantic.definitions import binding_iteration
-from splat_ls.semantic.references import BlockReference, block_reference, whole_block
-from splat_ls.syntax.nodes import For, TemplateFor, Traversal, has_splat
+from splat_ls.semantic.references import BlockReference, block_reference
+from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show, shown
+from splat_ls.value.type import NUMBER, Kind
 from splat_ls.value.value import Tristate
 
 _WIDTH: Final = 20
@@ -27,52 +29,45 @@ def default_errors(attribute: AttributeContext) -> list[ErrorSite]:
     """Returns the failures that are certain with the defaults, but don't happen for every caller."""
     if not attribute.inference.may_fail:
         return []
-    if not _reads_optional(attribute) and not _reads_nullable(attribute):
-        # Other defaults that fail are mostly placeholders, such as `""` for `tonumber(var.port)`. This saves a second
-        # evaluation, but misses a few real failures: `each.value.size` with `for_each = local.sites[var.env]`.
-        return []
     planned = attribute.by_default
     if planned.reach is not Tristate.YES:
         return []
     return [site for site in error_sites(planned) if site.failure.is_certain and not _fails_in_general(site, attribute)]
 
 
-def _reads_optional(attribute: AttributeContext) -> bool:
-    """Returns whether an attribute uses a splat, a loop, a module's output or an instance that may not exist."""
-    if any(attribute.nodes(loop) for loop in (For, TemplateFor)):
-        return True
-    return any(_is_optional(node, context) for node, context in attribute.nodes(Traversal))
-
-
-def _is_optional(node: Traversal, context: Context) -> bool:
-    """Returns whether a switch can make a reference empty, missing or null."""
-    value = context.value()
-    if value.provenance_within:
-        return True  # `x[*].id`, or a local or output that's built from it.
-    reference = block_reference(context)
-    block = reference.block if reference else whole_block(context, node)
-    if block and block.repetition is not Repetition.SINGLE:
-        return True  # `x[0].id`
-    # `join(",", [module.guard.id])`, where the output is `try(x[0].id, null)`.
-    return value.is_from_module and value.type.untyped
-
-
-def _reads_nullable(attribute: AttributeContext) -> bool:
-    """Returns whether an attribute reads a collection or object variable whose default may be or contain null."""
-    values = [context.value() for _, context in attribute.nodes(Traversal)]
-    for origin in {str(value.origin) for value in values if value.is_from_variable}:
-        if attribute.module.value(origin).is_primitive:
-            continue
-        default = attribute.by_default.module.value(origin)
-        if default.is_null or default.members:
-            return True  # Any member may be null, such as an `optional(…)` attribute.
+def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:
+    """Returns whether a failure also happens without the defaults, and so has a finding already."""
+    for general in error_sites(attribute):
+        is_same = general.failure.operation == site.failure.operation
+        # In `var.name + "-copy"`, the other operand has a finding.
+        is_same_operator = general.failure.node is site.failure.node and isinstance(site.failure.node, Binary)
+        if (is_same or is_same_operator) and not is_intended(general):
+            return True
     return False
 
 
-def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:
-    """Returns whether a failure also happens without the defaults, and so has a finding already."""
-    failure = site.recurs_in(attribute)
-    return failure is not None and not is_intended(ErrorSite(attribute, failure))
+def failure_source(site: ErrorSite, attribute: AttributeContext) -> Source:
+    """Returns the weakest kind of value that one of `default_errors` needs. `attribute` is inferred for any caller."""
+    failure = site.failure
+    is_text_for_number = failure.expected == NUMBER and failure.actual.type.kind is Kind.STRING
+    if is_text_for_number and not binding_iteration(site.context):
+        return Source.PLACEHOLDER  # `default = "your-project-number"`, but not `i + 1` with a map's key as `i`.
+    written = site.recurs_in(with_values(attribute, Source.WRITTEN))
+    if written and (written.is_certain or written.kind.is_about_type):
+        return Source.WRITTEN  # A wrong type stays wrong, whichever switch leads there.
+    # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
+    is_switched_off = missing_instance(site) or (failure.kind is FailureKind.EMPTY and site.provenance)
+    if is_certain_with(site, with_values(attribute, Source.BLANK if is_switched_off else Source.OFF)):
+        return Source.OFF
+    return Source.PLACEHOLDER
+
+
+def is_absence(site: ErrorSite) -> bool:
+    """Returns whether a value is null, empty or a missing instance, rather than of the wrong shape."""
+    failure = site.failure
+    if failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site):
+        return True
+    return failure.kind is FailureKind.ELEMENT and failure.actual.length == 0
 
 
 def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
@@ -81,7 +76,7 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
     None if every caller sets one of them anyway: an empty list or map, or one of several unset alternatives.
     """
     variables = sorted(module.variables_read(site.attribute.placed))
-    placeholders = {variable for variable in variables if _has_empty_default(module, variable)}
+    placeholders = {variable for variable in variables if source_of(module, variable) is Source.PLACEHOLDER}
     if not _fails_without(placeholders, site, module):
         return None  # `x[0].id` with `count = length(var.zones)` and `default = []`.
 
@@ -100,10 +95,6 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
     if len(unset) > 1 and _is_choice(site.failure):
         return None
     return needed
-
-
-def _has_empty_default(module: Module, variable: str) -> bool:
-    return not module.declaration(tfvars_address(variable)) and module.by_default.value(variable).length == 0
 
 
 def _fails_without(variables: set[str], site: ErrorSite, module: Module) -> bool:
@@ -130,7 +121,7 @@ def describe_defaults(module: Module, variables: Sequence[str]) -> str:
         if state := _state(module, variable):
             states.append(f"{as_code(variable)} is {state}")
         else:
-            sources.append(_source(module, variable))
+            sources.append(describe_source(module, variable))
     clauses = []
     if states:
         clauses.append("when " + " and ".join(states))
@@ -156,7 +147,8 @@ def _state(module: Module, variable: str) -> str | None:
     return text if reads_as_word else as_code(text)
 
 
-def _source(module: Module, variable: str) -> str:
+def describe_source(module: Module, variable: str) -> str:
+    """Names the default or the file that gives a variable its value."""
     given = module.declaration(tfvars_address(variable))
     if given is None:
         return f"the default of {as_code(variable)}"
@@ -176,27 +168,3 @@ def missing_instance(site: ErrorSite) -> BlockReference | None:
 def is_unknown_by_default(attribute: AttributeContext) -> bool:
     """Returns whether a plan with the defaults definitely doesn't know an attribute's value."""
     return attribute.by_default.inference.value.computed is Tristate.YES
-
-
-def is_from_placeholder(site: ErrorSite) -> bool:
-    """Returns whether a failure comes from a default that every caller replaces, like the `{}` of `var.pool.size`."""
-    return not _is_about_loops(site) or _is_unset_variable(site)
-
-
-def _is_about_loops(site: ErrorSite) -> bool:
-    """Returns whether a failure is in a splat or loop, uses the result of one, or needs one."""
-    if site.provenance or site.repeated_block or site.kind is ErrorKind.MISSING_SPLAT:
-        return True
-    if site.name == "*":
-        return True  # `var.sites["*"]` is an attempt at a splat.
-    if site.failure.kind is FailureKind.ATTRIBUTE and binding_iteration(site.context):
-        return True  # No element of the default has `each.value.rounds`.
-    around = (*site.context.parents, site.context.node)
-    return any(isinstance(node, For | TemplateFor) or has_splat(node) for node in around)
-
-
-def _is_unset_variable(site: ErrorSite) -> bool:
-    """Returns whether the operand is a variable that's null or `""`, not a splat's result. Callers set those."""
-    actual = site.failure.actual
-    is_of_splat = has_splat(actual.provenance.node if actual.provenance else site.failure.node)
-    return actual.data in (None, "") and actual.is_from_variable and not is_of_splat

@@ -18,6 +18,7 @@ from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import valid_fixes
 from splat_ls.lint.violations import Reported, violations
+from splat_ls.lint.written_values import advice_only
 from splat_ls.module.declaration import called_name
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
@@ -102,8 +103,14 @@ def check_attribute(
         found = [reported for reported in found if _span(reported.violation).touches(within)]
     # The finding in a called module is off, and no other rule stands in for it.
     found = [reported for reported in found if reported.shape_code not in off - settings.unselected]
-    valid = valid_fixes(attribute, list(_with_wanted_fixes(found, fixes)), rules)
-    findings = [_finding(reported, own, settings) for reported, own in zip(found, valid, strict=True)]
+    general = [reported for reported in found if not reported.is_of_written_value]
+    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, fixes)), rules)
+    findings = [_finding(reported, own, settings) for reported, own in zip(general, valid, strict=True)]
+    if written := [reported for reported in found if reported.is_of_written_value]:
+        with_values = written[0].violation.context.attribute
+        valid = valid_fixes(with_values, list(_with_wanted_fixes(written, fixes)), rules)
+        for reported, own in zip(written, valid, strict=True):
+            findings.append(_finding(reported, list(advice_only(own, attribute)), settings))
     # A finding of a rule that's on can still be off under a former code.
     return [finding for finding in findings if finding.severity is not Severity.OFF]
 
@@ -123,7 +130,7 @@ def _with_wanted_fixes(found: Iterable[Reported], fixes: Fixes) -> Iterator[Viol
 def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Finding:
     violation = reported.violation
     subject = violation.subject
-    former = tuple(former_codes(reported.rule.code, violation))
+    former = tuple(former_codes(reported))
     here = [fix for fix in fixes if fix.local is None]
     return Finding(
         reported.rule.code,

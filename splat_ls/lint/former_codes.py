@@ -10,6 +10,7 @@ from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
 from splat_ls.lint.rule import Violation
+from splat_ls.lint.violations import Reported
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import block_reference
@@ -21,8 +22,12 @@ _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatc
 _ONCE_MISMATCHED: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
 
 
-def former_codes(code: str, violation: Violation) -> Iterator[str]:
+def former_codes(reported: Reported) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
+    if reported.is_of_written_value:
+        yield "fails-by-default"
+    code = reported.rule.code
+    violation = reported.violation
     subject = violation.subject
     context = violation.context
     match subject:

@@ -314,8 +314,9 @@ variable "groups" { default = [{ users = ["a"] }] }
 locals {
   users = [for group in var.groups : group.users]
   a     = join(",", local.users)
-#>                  ^^^^^^^^^^^ warning fails-by-default: Fails when `var.groups` is `[{ users = ["a"] }]`: `join` takes a list of strings, not a list of lists
-#> unsafe: Use `flatten([for group in var.groups : group.users])` in `local.users`
+#>                  ^^^^^^^^^^^ warning type-mismatch: With the default of `var.groups`, `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for group in var.groups : group.users])` in `local.users`
+#> manual: Use `flatten(local.users)`
   b     = join(";", local.users)
 }
 

@@ -78,7 +78,9 @@ locals { a = var.ids[*] }
 ### A default that breaks a splat or a loop
 variable "pools" { default = [{ size = 1 }] }
 locals { a = var.pools.size }
-#>           ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }]`: `var.pools` is a list, so it has no `size`
+#>           ^^^^^^^^^^^^^^ warning missing-splat: With its default, `var.pools` is a list, so it has no `size`
+#> manual: Use `var.pools[*].size`
+#> manual: Use `var.pools[0].size`
 
 variable "pools" { default = [{ size = 1 }, null] }
 locals { a = var.pools[*].size }
@@ -86,11 +88,12 @@ locals { a = var.pools[*].size }
 
 variable "word" { default = "a" }
 locals { a = [for letter in var.word : letter] }
-#>                          ^^^^^^^^ warning fails-by-default: Fails when `var.word` is `"a"`: `for` takes a list or map, not a string
+#>                          ^^^^^^^^ warning type-mismatch: With the default of `var.word`, `for` takes a list or map, not a string
+#> guess: Use `[var.word]` (a list of one)
 
 variable "pools" { default = [{ size = 1, label = "a rather long text" }] }
 locals { a = [for pool in var.pools : pool.name] }
-#>                                    ^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: the elements have no `name`
+#>                                    ^^^^^^^^^ warning unknown-attribute: With the default of `var.pools`, the elements have no `name`
 
 resource "terraform_data" "few" { count = length(var.names) }
 locals { a = terraform_data.few[0].id }
@@ -247,7 +250,8 @@ n = 1
 ### Other defaults are placeholders that every caller replaces
 variable "pools" { default = [{ size = 1 }] }
 resource "terraform_data" "this" { count = var.pools.size }
-#>                                         ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }]`: `var.pools` is a list, so it has no `size`
+#>                                         ^^^^^^^^^^^^^^ warning missing-splat: With its default, `var.pools` is a list, so it has no `size`
+#> manual: Use `var.pools[0].size`
 
 ### An empty list doesn't help if an index follows
 variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
@@ -269,7 +273,7 @@ variable "users" {
   default = { ann = { name = "Ann" } }
 }
 locals { a = var.users["*"].name }
-#>           ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.users`: `var.users` has no `*`
+#>           ^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: With its default, `var.users` has no `*`
 
 ### A local with a splat that's empty by default
 locals {

@@ -130,6 +130,7 @@ resource "terraform_data" "this" { for_each = [var.hosts, toset(var.hosts)][var.
 
 variable "pick" { default = 2 }
 resource "terraform_data" "this" { for_each = [var.names, var.zones][var.pick] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With the default of `var.pick`, `[var.names, var.zones]` has no `[var.pick]`
 
 ### Swapped loop variables never gave any keys
 resource "terraform_data" "this" {

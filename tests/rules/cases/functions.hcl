@@ -47,3 +47,6 @@ locals { a = formatlist("%s:%d", var.hosts[*].name) }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `formatlist` has too few values for its format string
 
 locals { a = [format("%s-%[1]s 100%%s", var.names[0]), format("%s%s%s", var.names...), formatlist("%s-%s", [])] }
+
+locals { a = contains(var.hosts[*].name) }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `contains` takes 2 arguments, not 1

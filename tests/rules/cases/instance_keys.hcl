@@ -419,6 +419,7 @@ locals { a = var.name != "" && !var.on ? terraform_data.few.id : null }
 ### Terraform 0.11 took a bool as `count`
 variable "create" { default = true }
 resource "terraform_data" "few" { count = "${var.create}" }
+#>                                           ^^^^^^^^^^ warning type-mismatch: With the default of `var.create`, `count` takes a number, not a bool
 locals { a = "id-${terraform_data.few.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`

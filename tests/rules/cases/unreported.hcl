@@ -4,9 +4,6 @@ resource "aws_instance" "this" { security_groups = [var.groups] }
 
 resource "terraform_data" "this" { count = var.null_list[0].name == "" ? 0 : 1 }
 
-variable "pool" { default = { name = "a" } }
-locals { a = var.pool.size }
-
 variable "label" {
   type    = string
   default = null
@@ -18,10 +15,6 @@ resource "terraform_data" "this" {
   for_each = var.pools
   input    = each.value.ips[0]
 }
-
-variable "n" { default = 1 }
-resource "terraform_data" "few" { count = var.n }
-locals { a = terraform_data.few[1].id }
 
 variable "ids" { default = [] }
 resource "terraform_data" "store" {
@@ -100,32 +93,4 @@ import {
 
 resource "terraform_data" "this" {
   lifecycle { replace_triggered_by = [terraform_data.three[count.index]] }
-}
-
-locals { a = contains(var.hosts[*].name) }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `contains` takes 2 arguments, not 1
-
-### These fail with the defaults, but read nothing that a switch or a null collection decides
-variable "env" { default = "dev" }
-variable "extra" { default = [] }
-variable "label" {
-  type    = string
-  default = null
-}
-locals { sites = { dev = { a = { name = "a" } }, prod = { a = { size = 1 } } } }
-resource "terraform_data" "this" {
-  for_each = local.sites[var.env]
-  input    = [each.value.size, var.extra, var.label, terraform_data.single.triggers_replace]
-}
-
-module "child" {
-  source = "./child"
-  on     = false
-}
-locals { a = join(",", [module.child.id]) }
-#- child/main.tf
-variable "on" {}
-output "id" {
-  type  = string
-  value = var.on ? "a" : null
 }

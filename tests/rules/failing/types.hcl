@@ -99,7 +99,7 @@ variable "plain_value" {
 }
 
 output "value" {
-  value = one(compact([var.secret_value, var.plain_value])) # silent: only the values can tell
+  value = one(compact([var.secret_value, var.plain_value])) # reported
 }
 
 ### Nothing set means no conditions: a map or an empty list
