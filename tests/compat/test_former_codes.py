@@ -98,3 +98,13 @@ def test_better_inference_brings_no_finding_back(tmp_path):
     for comment, status in (("", 1), ("# splat-ls: ignore[fails-by-default]", 0)):
         (tmp_path / "main.tf").write_text(text % comment)
         assert CliRunner().invoke(cli, ["check", "--ignore=fails-by-default", str(tmp_path)]).exit_code == status
+
+
+@pytest.mark.parametrize("options", ["--ignore fails-by-default", "--baseline old.json"])
+def test_a_wrong_shape_in_a_default_stays_hidden(splat_ls, options):
+    line = 'output "o" { value = var.subnets[*].cidr }'
+    entry = {"path": "new/main.tf", "code": "fails-by-default", "text": line, "count": 1}
+    splat_ls.write({"new/main.tf": f'variable "subnets" {{ default = {{ a = {{ cidr = "b" }} }} }}\n{line}\n'})
+    splat_ls.write({"old.json": json.dumps({"version": 1, "findings": [entry]})})
+    assert "map-splat" in splat_ls("check new").out
+    assert splat_ls(f"check new {options}").status == 0
