@@ -5,7 +5,7 @@ module "network" {
 
 module "cluster" {
   source     = "./cluster"
-  subnet_ids = module.network.subnet_ids
+  subnet_ids = module.network.subnet_ids # reported
 }
 
 #- cluster/main.tf
