@@ -11,7 +11,7 @@ from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers, readers_in_child
 from splat_ls.semantic.references import block_reference, whole_block
 from splat_ls.syntax.nodes import (
     Call,
@@ -20,6 +20,7 @@ from splat_ls.syntax.nodes import (
     For,
     IndexStep,
     ObjectItem,
+    TemplateIf,
     Traversal,
     Tuple,
     children,
@@ -43,23 +44,33 @@ def has_side_effects(before: Context, after: Context) -> bool:
 
 def may_change_keys(before: Context) -> bool:
     """Returns whether a node decides the instances of a block that works today, so that they may exist."""
-    if not _works_today(before):
-        return False
-    for use in final_uses(before, passes_on=_may_become_key):
+    return _works_today(before) and _decides_instances(before)
+
+
+def _decides_instances(context: Context) -> bool:
+    for use in final_uses(context, passes_on=_may_become_key):
+        if use.consumer is None and any(map(_decides_instances, readers_in_child(use.attribute))):
+            return True  # `ids = [x[*].id]`, where the called module has `count = length(var.ids)`.
         repetition = repetition_of(use.placed)
         if repetition in (Repetition.COUNT, Repetition.ENABLED):
             return True  # `count = length([x[*].id])` is 1.
         if repetition is not Repetition.FOR_EACH or not use.is_for_each:
             continue
-        if _has_keys(use) or before.enclosing_try:  # `toset(try(var.sites[*].name, []))` works with the fallback.
+        if _has_keys(use) or context.enclosing_try:  # `toset(try(var.sites[*].name, []))` works with the fallback.
             return True
     return False
 
 
 def may_change_condition(before: Context) -> bool:
     """Returns whether a node goes into a condition that works today: `try(host.nmae, "") == "" ? a : b`."""
-    uses = final_uses(before, passes_on=lambda use: not _is_condition(use))
-    return _works_today(before) and any(map(_is_condition, uses))
+    if not _works_today(before):
+        return False
+    for use in final_uses(before, passes_on=lambda use: not _is_condition(use)):
+        if _is_condition(use):
+            return True
+        if before.enclosing_try and use.placed.blocks[0].type in ("module", "output"):
+            return True  # Another module may test the fallback of `on = try(host.enabeld, true)`.
+    return False
 
 
 def _works_today(context: Context) -> bool:
@@ -68,7 +79,7 @@ def _works_today(context: Context) -> bool:
 
 
 def _is_condition(use: Context) -> bool:
-    return isinstance(use.consumer, Conditional | For) and use.consumer.condition is use.outer.node
+    return isinstance(use.consumer, Conditional | For | TemplateIf) and use.consumer.condition is use.outer.node
 
 
 def _may_become_key(use: Context) -> bool:

@@ -631,3 +631,30 @@ resource "terraform_data" "this" { for_each = toset(try(var.sites[*].name, [])) 
 #> update: Use `values(var.sites)[*].name` (may change the keys)
 #> update: Use `[for o in var.sites : o.name]` (may change the keys)
 #> update: Use `{ for k, o in var.sites : k => o.name }` (may change the keys)
+
+locals { a = "%{ if try(var.host.nmae, "") == "" }a%{ endif }" }
+#>                      ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)
+#> update: Use `var.host.name`
+
+output "a" { value = try(var.host.nmae, "") }
+#>                       ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)
+#> update: Use `var.host.name`
+
+module "child" {
+  source = "./child"
+  name   = try(var.host.nmae, "")
+#>             ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)
+#> update: Use `var.host.name`
+}
+#- child/main.tf
+variable "name" {}
+
+module "child" {
+  source = "./child"
+  names  = [var.hosts[*].name]
+#>         ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `var.hosts[*].name` (may change the keys)
+}
+#- child/main.tf
+variable "names" {}
+resource "terraform_data" "this" { count = length(var.names) }
