@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from splat_ls.functions.arguments import formats_number
 from splat_ls.functions.sequences import ARRAYS
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.module.declaration import Declaration, Repetition
@@ -132,6 +133,10 @@ def is_used_as_number(use: Context) -> bool:
             return isinstance(left, Number) or isinstance(right, Number)
         case Binary():
             return True
+        case Call(name="tonumber"):
+            return True
+        case Call(name="format", arguments=arguments):
+            return formats_number(use.value(arguments[0]), arguments.index(use.outer.node))  # `format("web-%02d", n)`
         case Call() if parameter := parameter_for(use):
             return parameter.type.kind is Kind.NUMBER  # `cidrsubnet(var.cidr, 8, n)`
         case IndexStep() if indexed := indexed_list(use):

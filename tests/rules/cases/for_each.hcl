@@ -213,3 +213,25 @@ resource "terraform_data" "this" {
 #> manual: Use `{ for i, o in var.names : i => o }`
   input    = cidrsubnet("10.0.0.0/8", 8, each.key)
 }
+
+### A key that's converted or formatted as a number is a position, too
+resource "terraform_data" "this" {
+  for_each = var.names
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.names : i => o }`
+  input    = format("web-%02d", each.key)
+}
+
+resource "terraform_data" "this" {
+  for_each = var.names
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.names : i => o }`
+  input    = tonumber(each.key) + 1
+}
+
+resource "terraform_data" "this" {
+  for_each = var.names
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(var.names)`
+  input    = format("%s-%02d", each.key, var.size)
+}
