@@ -8,7 +8,7 @@ from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.messages import as_code
-from splat_ls.diagnose.type_errors import is_intended
+from splat_ls.diagnose.type_errors import is_assertion, is_intended
 from splat_ls.diagnose.value_source import Source, is_certain_with, source_of, with_values
 from splat_ls.module.declaration import owner_address, tfvars_address
 from splat_ls.module.module import Module
@@ -32,7 +32,8 @@ def default_errors(attribute: AttributeContext) -> list[ErrorSite]:
     planned = attribute.by_default
     if planned.reach is not Tristate.YES:
         return []
-    return [site for site in error_sites(planned) if site.failure.is_certain and not _fails_in_general(site, attribute)]
+    certain = [site for site in error_sites(planned) if site.failure.is_certain and not is_assertion(site)]
+    return [site for site in certain if not _fails_in_general(site, attribute)]
 
 
 def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:

@@ -69,7 +69,7 @@ def is_intended(site: ErrorSite) -> bool:
     if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
         return False
 
-    if _is_assertion(site) or _is_type_test(site):
+    if is_assertion(site) or _is_type_test(site):
         return True
     if not failure.is_uniform:
         return True  # It works for other elements: `[for s in local.sites : try(s.alias, null)]`.
@@ -107,12 +107,12 @@ def _is_in_optional_block(site: ErrorSite) -> bool:
             continue
         if iteration and mentions(guard.condition, iteration.names[-1]):
             return True
-        if _is_assertion(site):
+        if is_assertion(site):
             return True  # `count = ok ? 0 : 1` around `tobool("Set a name")`
     return False
 
 
-def _is_assertion(site: ErrorSite) -> bool:
+def is_assertion(site: ErrorSite) -> bool:
     """Returns whether a branch fails on purpose, to show a message: `ok ? true : tobool("Set a name")`."""
     match site.failure.node:
         case Call(name="tobool" | "tonumber"):

@@ -88,3 +88,7 @@ variable "keep" {
 resource "terraform_data" "this" { count = var.keep ? 1 : 0 }
 #>                                         ^^^^^^^^ warning fails-by-default: Fails when `var.keep` is null
 locals { a = var.keep ? 1 : 0 }
+
+### A default that fails on purpose is quiet
+variable "env" { default = "unset" }
+locals { a = var.env != "unset" ? true : tobool("Set an environment") }
