@@ -158,6 +158,8 @@ def _configured_severity(reported: Reported, former: Sequence[str], settings: Se
     for code in former:
         if settings.rules.get(code) in (Severity.OFF, Severity.HINT) and code not in settings.unselected:
             return settings.rules[code]
+    if reported.is_of_written_value and Severity.ERROR in map(settings.rules.get, former):
+        return Severity.ERROR  # A check that failed under the former code still does.
     return reported.severity
 
 

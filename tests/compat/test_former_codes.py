@@ -108,3 +108,10 @@ def test_a_wrong_shape_in_a_default_stays_hidden(splat_ls, options):
     splat_ls.write({"old.json": json.dumps({"version": 1, "findings": [entry]})})
     assert "map-splat" in splat_ls("check new").out
     assert splat_ls(f"check new {options}").status == 0
+
+
+def test_a_wrong_shape_in_a_default_stays_an_error(splat_ls):
+    splat_ls.write({"main.tf": 'variable "a" { default = { b = { c = 1 } } }\noutput "o" { value = var.a[*].c }\n'})
+    assert splat_ls("check --fail-level error main.tf").status == 0
+    splat_ls.write({".splat-ls.toml": '[rules]\nfails-by-default = "error"\n'})
+    assert splat_ls("check --fail-level error main.tf").status == 1
