@@ -27,6 +27,7 @@ INPUTS = {
 
 NOT_PLANNED = re.compile(
     r"aws_|azurerm_|google_|other_|random_|provider|provisioner|action|import|module|var\.any|\benabled"
+    r"|file\(|output .*\n +type"  # There are no files, and only Terraform has typed outputs.
 )
 FAIL_ANYWAY = (
     'count = "${var.create}"',  # Only Terraform 0.11 took a bool.
