@@ -171,7 +171,7 @@ def test_all_elements_or_its_own():
 @pytest.mark.parametrize(
     ("row", "key"),
     [
-        ("host = host.name, name = name", None),
+        ("host = host.name, name = name", '"${o.host}/${o.name}"'),
         ("host = host.name, key = name", "o.key"),
         ("name = name", None),
     ],

@@ -12,6 +12,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = flatten([for t in var.teams : [for u in t.users : { zones = t.zones, team = t.name, user = u }]])
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in …t.users : { zones = t.zones, team = t.name, user = u }]]) : "${o.team}/${o.user}" => o }`
 #> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.team => o }` (if it's unique)
 #> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.user => o }` (if it's unique)
 }
