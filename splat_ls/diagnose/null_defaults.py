@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from splat_ls.diagnose.error_site import ErrorSite, failures_at
 from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.diagnose.value_source import is_set_by_environment
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import canonical, local_of, resolved_path
@@ -20,6 +21,8 @@ def may_splat_null(splat: Splat) -> bool:
     source = splat.source_value
     context = splat.context
     if not source.is_sequence or context.enclosing_try:
+        return False
+    if is_set_by_environment(context.module, source.origin or ""):
         return False
     failures = [failure for failure in failures_at(context) if failure.operand is splat.star]
     if any(failure.is_certain for failure in failures):

@@ -5,23 +5,23 @@ from __future__ import annotations
 from enum import Enum
 
 from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.module.declaration import tfvars_address
+from splat_ls.module.declaration import environment_address, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.value.value import Value
 
 
 class Source(Enum):
-    """What a variable's value in a plan says about the values that are meant, from the most to the least."""
+    """Where the value of a variable in a plan comes from, from the most to the least likely to be used as it is."""
 
     WRITTEN = "a default that isn't empty, or a value in tfvars"
     OFF = "a default of null, `false` or 0"
     BLANK = 'a default of `""`, which is a placeholder unless it switches a block off'
-    PLACEHOLDER = "a default of `[]` or `{}`, which every caller replaces"
+    PLACEHOLDER = "a default of `[]` or `{}`, which every caller replaces, or one that an environment replaces"
 
 
 def with_values(attribute: AttributeContext, weakest: Source) -> AttributeContext:
-    """Returns an attribute as a plan sees it, but only with the types of the variables whose values say less."""
+    """Returns an attribute as a plan sees it. Of variables with a source after `weakest`, only the type is known."""
     order = list(Source)
     module = attribute.module
     variables = module.variables_read(attribute.placed)
@@ -37,7 +37,16 @@ def is_certain_with(site: ErrorSite, attribute: AttributeContext) -> bool:
 def source_of(module: Module, variable: str) -> Source:
     if module.declaration(tfvars_address(variable)):
         return Source.WRITTEN
+    if is_set_by_environment(module, variable):
+        return Source.PLACEHOLDER
     return _source_of_default(module.by_default.value(variable))
+
+
+def is_set_by_environment(module: Module, variable: str) -> bool:
+    """Returns whether a variable is set in a file such as `envs/prod.tfvars`, and in none that every plan loads."""
+    if module.declaration(tfvars_address(variable)):
+        return False
+    return module.declaration(environment_address(variable)) is not None
 
 
 def _source_of_default(value: Value) -> Source:

@@ -17,7 +17,7 @@ FILES = {"main.tf": SWITCH, "env/on.tfvars": "on = true", "env/off.json": '{"on"
 @pytest.mark.parametrize(
     ("setting", "options", "fails"),
     [
-        ([], "", True),
+        ([], "--var-file env/off.json", True),
         ([], "--var-file env/on.tfvars", False),
         ([], "--var-file env/on.tfvars --var-file env/off.json", True),
         (["env/on.tfvars"], "", False),

@@ -67,6 +67,15 @@ async def test_a_var_file_is_added_and_changed(editor):
     await editor.until(lambda: file.codes == [])
 
 
+async def test_an_environment_is_added_and_changed(editor):
+    file = editor.open("main.tf", SWITCH.replace("true", "false"))
+    await editor.until(lambda: file.codes == ["fails-by-default"])
+    change_on_disk(editor, {"stages/dev.tfvars": "on = true\n"})
+    await editor.until(lambda: file.codes == [])
+    change_on_disk(editor, {"stages/dev.tfvars": "other = true\n"})
+    await editor.until(lambda: file.codes == ["fails-by-default"])
+
+
 async def test_a_mistake_in_a_caller_is_repaired(editor):
     call = 'module "m" { source = "../child" }\n'
     write(editor.root, {"a/main.tf": call + 'resource "terraform_data" "a" { for_each = ["x"] }\n'})

@@ -1,0 +1,43 @@
+"""Finds the tfvars files of a module's environments, such as `envs/prod.tfvars`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from typing import Final
+
+from splat_ls.module.file_names import is_module_file, is_tfvars
+
+_MAX_DEPTH: Final = 4
+"""Enough for `envs/prod/eu/blue/app.tfvars`. Without a limit, a file in the home folder would start a long search."""
+
+
+def environment_files(module: str) -> list[str]:
+    """Returns the tfvars files in a module's subfolders, except hidden folders and other modules.
+
+    Files that Git ignores count, since tfvars often hold secrets.
+    """
+    _, subfolders = _listing(module)
+    return [path for subfolder in subfolders for path in _tfvars_below(subfolder, depth=1)]
+
+
+def _tfvars_below(folder: str, depth: int) -> Iterator[str]:
+    files, subfolders = _listing(folder)
+    if any(map(is_module_file, files)):
+        return
+    yield from filter(is_tfvars, files)
+    if depth < _MAX_DEPTH:
+        for subfolder in subfolders:
+            yield from _tfvars_below(subfolder, depth + 1)
+
+
+def _listing(folder: str) -> tuple[list[str], list[str]]:
+    """Returns the paths of a folder's files and subfolders, without hidden ones and links to folders."""
+    try:
+        with os.scandir(folder) as entries:
+            visible = sorted((entry for entry in entries if not entry.name.startswith(".")), key=lambda one: one.name)
+            files = [entry.path for entry in visible if entry.is_file()]
+            subfolders = [entry.path for entry in visible if entry.is_dir(follow_symlinks=False)]
+    except (OSError, ValueError):  # The folder may only exist in the editor. `check` names one that it can't list.
+        return [], []
+    return files, subfolders
