@@ -30,7 +30,7 @@ def default_errors(attribute: AttributeContext) -> list[ErrorSite]:
     if not attribute.inference.may_fail:
         return []
     planned = attribute.by_default
-    if planned.reach is not Tristate.YES:
+    if not planned.is_surely_evaluated:
         return []
     certain = [site for site in error_sites(planned) if site.failure.is_certain and not is_assertion(site)]
     return [site for site in certain if not _fails_in_general(site, attribute)]
@@ -49,18 +49,28 @@ def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:
 
 def failure_source(site: ErrorSite, attribute: AttributeContext) -> Source:
     """Returns the weakest kind of value that one of `default_errors` needs. `attribute` is inferred for any caller."""
-    failure = site.failure
-    is_text_for_number = failure.expected == NUMBER and failure.actual.type.kind is Kind.STRING
-    if is_text_for_number and not binding_iteration(site.context):
-        return Source.PLACEHOLDER  # `default = "your-project-number"`, but not `i + 1` with a map's key as `i`.
+    if is_text_for_number(site):
+        return Source.PLACEHOLDER
     written = site.recurs_in(with_values(attribute, Source.WRITTEN))
     if written and (written.is_certain or written.kind.is_about_type):
         return Source.WRITTEN  # A wrong type stays wrong, whichever switch leads there.
     # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
-    is_switched_off = missing_instance(site) or (failure.kind is FailureKind.EMPTY and site.provenance)
-    if is_certain_with(site, with_values(attribute, Source.BLANK if is_switched_off else Source.OFF)):
+    if is_certain_with(site, with_values(attribute, Source.BLANK if is_switched_off(site) else Source.OFF)):
         return Source.OFF
     return Source.PLACEHOLDER
+
+
+def is_text_for_number(site: ErrorSite) -> bool:
+    """Returns whether a number is text such as `"your-project-number"`, but not `i + 1` with a map's key as `i`."""
+    failure = site.failure
+    is_text = failure.expected == NUMBER and failure.actual.type.kind is Kind.STRING
+    return is_text and not binding_iteration(site.context)
+
+
+def is_switched_off(site: ErrorSite) -> bool:
+    """Returns whether a failure is at a block without instances, or at an empty splat."""
+    is_empty_splat = site.failure.kind is FailureKind.EMPTY and site.provenance is not None
+    return is_empty_splat or missing_instance(site) is not None
 
 
 def is_absence(site: ErrorSite) -> bool:
@@ -103,7 +113,7 @@ def _fails_without(variables: set[str], site: ErrorSite, module: Module) -> bool
     placed = site.attribute.placed
     # All failures of an attribute ask for the same inferences.
     key = (owner_address(placed), placed.attribute, placed.blocks[1:], frozenset(variables))
-    failures = module.cached(key, lambda: module.without_defaults(variables).inference(placed).failures) or ()
+    failures = module.cached(key, lambda: AttributeContext(module.without_defaults(variables), placed).failures) or ()
     return any(failure.operand is site.failure.operand and failure.is_certain for failure in failures)
 
 

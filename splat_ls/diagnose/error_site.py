@@ -142,7 +142,7 @@ class ErrorSite:
 
     def recurs_in(self, attribute: AttributeContext) -> Failure | None:
         """Returns the failure of the same operand in another inference of the attribute."""
-        for failure in attribute.inference.failures:
+        for failure in attribute.failures:
             if failure.operation == self.failure.operation:
                 return failure
         return None
@@ -152,7 +152,7 @@ def error_sites(attribute: AttributeContext) -> list[ErrorSite]:
     """Returns all failures of an attribute."""
     if attribute.takes_addresses:
         return []
-    return [ErrorSite(attribute, failure) for failure in attribute.inference.failures]
+    return [ErrorSite(attribute, failure) for failure in attribute.failures]
 
 
 def failures_at(context: Context) -> tuple[Failure, ...]:

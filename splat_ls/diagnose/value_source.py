@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from enum import Enum
 
 from splat_ls.diagnose.error_site import ErrorSite
@@ -22,11 +23,15 @@ class Source(Enum):
 
 def with_values(attribute: AttributeContext, weakest: Source) -> AttributeContext:
     """Returns an attribute as a plan sees it. Of variables with a source after `weakest`, only the type is known."""
+    variables = attribute.module.variables_read(attribute.placed)
+    return AttributeContext(with_sources(attribute.module, variables, weakest), attribute.placed)
+
+
+def with_sources(module: Module, variables: Iterable[str], weakest: Source) -> Module:
+    """Like `with_values`, for any code that only reads some variables."""
     order = list(Source)
-    module = attribute.module
-    variables = module.variables_read(attribute.placed)
     ignored = {variable for variable in variables if order.index(source_of(module, variable)) > order.index(weakest)}
-    return AttributeContext(module.without_defaults(ignored), attribute.placed)
+    return module.without_defaults(ignored)
 
 
 def is_certain_with(site: ErrorSite, attribute: AttributeContext) -> bool:

@@ -43,7 +43,7 @@ def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledShap
     if provenance is None or not provenance.calls:
         return None
     found = defining_attribute(site.attribute.module, provenance)
-    if found is None or not _are_local(site.attribute.module, provenance.calls):
+    if found is None or local_module(site.attribute.module, provenance.calls) is None:
         return None  # An installed module has no findings.
     module, declaration, placed = found
     shape = AttributeContext(module, placed).context_of(provenance.node)
@@ -57,6 +57,18 @@ def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledShap
 
 def is_built_from_wrong_shape(context: Context, rules: Sequence[Rule]) -> bool:
     return any(_has_own_finding(part, rules) for part in upstream(context))
+
+
+def local_module(module: Module, calls: Sequence[str]) -> Module | None:
+    """Returns the module at the end of a chain of calls, None if that leaves the user's own code."""
+    for name in calls:
+        child = module.child(name)
+        assert child  # A value or a failure has come from there.
+        sources = {call.name: call.source for call in module.sources.index.calls()}
+        if local_path(sources[name]) is None:
+            return None
+        module = child
+    return module
 
 
 def _has_own_finding(context: Context, rules: Sequence[Rule]) -> bool:
@@ -79,15 +91,3 @@ def _wrong_shapes(attribute: AttributeContext, rules: Sequence[Rule]) -> Mapping
             node = violation.context.node
             found.setdefault(Span(node.start, node.end), rule.code)
     return found
-
-
-def _are_local(module: Module, calls: Sequence[str]) -> bool:
-    """Returns whether a chain of calls stays within the user's own code."""
-    for name in calls:
-        child = module.child(name)
-        assert child  # The value has come from there.
-        sources = {call.name: call.source for call in module.sources.index.calls()}
-        if local_path(sources[name]) is None:
-            return False
-        module = child
-    return True

@@ -6,20 +6,30 @@ from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Protocol
 
+from splat_ls.evaluate.inference import Inference
 from splat_ls.module.declaration import Declaration, tfvars_address
+from splat_ls.module.known_instances import Instance
 from splat_ls.module.resolve import Resolver
 from splat_ls.module.variables import default_value, given_value, overridden_value, tfvars_value, variable_value
 from splat_ls.syntax.items import Attribute, Block, PlacedAttribute
 from splat_ls.value.value import Value
 
 
+class _Caller(Protocol):
+    def inference(self, placed: PlacedAttribute) -> Inference: ...
+    def instance_inference(self, placed: PlacedAttribute, instance: Instance) -> Inference: ...
+
+
 @dataclass(frozen=True)
 class CallSite:
     """A `module` block in its module."""
 
-    caller: Resolver
+    caller: _Caller
     block: Block
+    instance: Instance | None = None
+    """Without one, the arguments cover all instances."""
 
     @cached_property
     def arguments(self) -> Mapping[str, PlacedAttribute]:
@@ -30,7 +40,10 @@ class CallSite:
         }
 
     def value_for(self, variable: str) -> Value:
-        return self.caller.inference(self.arguments[variable]).value
+        argument = self.arguments[variable]
+        if self.instance and self.instance.is_read_by(argument):
+            return self.caller.instance_inference(argument, self.instance).value
+        return self.caller.inference(argument).value
 
 
 @dataclass(frozen=True, slots=True)

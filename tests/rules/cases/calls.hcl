@@ -90,6 +90,130 @@ variable "strict" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
 output "id" { value = var.strict ? terraform_data.this[0].id : "" }
 
+### Any argument that makes the module fail
+module "child" {
+  source = "./child"
+  ids    = terraform_data.one[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+}
+#- child/main.tf
+variable "ids" { type = list(string) }
+resource "terraform_data" "this" { count = length(var.ids) > 1 ? 1 : 0 }
+output "id" { value = terraform_data.this[0].id }
+
+module "child" {
+  source = "./child"
+  ids    = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `var.ids` has no `[5]`
+}
+#- child/main.tf
+variable "ids" {}
+output "id" { value = var.ids[5] }
+
+module "child" {
+  source = "./child"
+  id     = ["a"]
+#>         ^^^^^ warning type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+}
+#- child/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
+
+module "child" {
+  source = "./child"
+  pool   = { ids = terraform_data.three[*].id, label = "" }
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+}
+#- child/main.tf
+variable "pool" {}
+resource "terraform_data" "this" { count = var.pool.label == "" ? 0 : 1 }
+output "id" { value = terraform_data.this[0].id }
+
+### A missing argument, and one that's as good as missing
+module "child" { source = "./child" }
+#>                        ^^^^^^^^^ warning fails-by-default: Without `zones`, the module's `output.first` fails: `var.zones` is empty
+#- child/main.tf
+variable "zones" { default = [] }
+output "first" { value = element(var.zones, 0) }
+
+module "child" { source = "./child" }
+#>                        ^^^^^^^^^ warning fails-by-default: Without `prefix`, the module's `output.name` fails: `var.prefix` is null
+#- child/main.tf
+variable "prefix" { default = null }
+output "name" { value = "${var.prefix}-a" }
+
+module "child" {
+  source = "./child"
+  create = true
+  zones  = []
+#>         ^^ warning fails-by-default: This makes the module's `output.first` fail: `var.zones` is empty
+}
+#- child/main.tf
+variable "create" { default = true }
+variable "zones" { default = [] }
+output "first" { value = var.create ? var.zones[0] : "" }
+
+### The argument is a placeholder of the caller
+variable "zones" { default = [] }
+variable "prefix" { default = null }
+module "child" {
+  source = "./child"
+  zones  = var.zones
+  prefix = var.prefix
+}
+#- child/main.tf
+variable "zones" {}
+variable "prefix" {}
+output "first" { value = [element(var.zones, 0), "${var.prefix}-a"] }
+
+module "child" {
+  source  = "./child"
+  project = "your-project-number"
+}
+#- child/main.tf
+variable "project" {}
+output "next" { value = var.project + 1 }
+
+### One of the call's instances fails
+module "child" {
+  source   = "./child"
+  for_each = { a = ["x"], b = [] }
+  zones    = each.value
+#>           ^^^^^^^^^^ warning fails-by-default: This makes the module's `output.first` fail: `var.zones` is empty
+}
+#- child/main.tf
+variable "zones" { type = list(string) }
+output "first" { value = var.zones[0] }
+
+module "child" {
+  source   = "./child"
+  for_each = { a = ["x"], b = [] }
+  zones    = each.value
+  on       = each.key == "a"
+}
+#- child/main.tf
+variable "on" {}
+variable "zones" { type = list(string) }
+output "first" { value = var.on ? var.zones[0] : "" }
+
+### The module has a finding for it, whoever calls it
+module "child" {
+  source = "./child"
+  names  = ["a"]
+}
+#- child/main.tf
+variable "names" { type = set(string) }
+resource "terraform_data" "this" { for_each = var.names }
+output "ids" { value = [terraform_data.this[*].id, terraform_data.this.id] }
+
+module "child" { source = "./child" }
+#- child/main.tf
+variable "names" {
+  type    = list(string)
+  default = null
+}
+output "count" { value = length(var.names) }
+
 ### A list for a variable without a type
 module "child" {
   source = "./child"
@@ -233,10 +357,11 @@ module "child" {
 variable "ids" { type = list(string) }
 output "id" { value = try(one(var.ids), "") }
 
-### A switch isn't followed into a module's own calls
+### A switch is followed into a module's own calls
 module "child" {
   source = "./child"
   on     = false
+#>         ^^^^^ warning fails-by-default: This makes the module's `module.inner.output.id` fail: `var.id` is null
 }
 #- child/main.tf
 variable "on" { default = true }

@@ -46,7 +46,6 @@ resource "aws_instance" "this" {
   ami      = terraform_data.port.id
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` uses `for_each`, so it needs a key
 #> unsafe: Use `terraform_data.port["http"].id`
-#> guess: Use `terraform_data.port[each.key].id` (if the keys match)
 }
 
 ### The block or loop may not be in step with the collection

@@ -1,7 +1,4 @@
 ### These fail with the defaults, but such a default is mostly a placeholder that callers replace
-variable "groups" { default = ["a"] }
-resource "aws_instance" "this" { security_groups = [var.groups] }
-
 resource "terraform_data" "this" { count = var.null_list[0].name == "" ? 0 : 1 }
 
 variable "label" {
@@ -37,40 +34,7 @@ locals { a = terraform_data.this[0].id }
 variable "on" {}
 output "size" { value = var.on ? 1 : 0 }
 
-module "child" {
-  source = "./child"
-  ids    = terraform_data.one[*].id
-}
-#- child/main.tf
-variable "ids" { type = list(string) }
-resource "terraform_data" "this" { count = length(var.ids) > 1 ? 1 : 0 }
-output "id" { value = terraform_data.this[0].id }
-
-module "child" {
-  source = "./child"
-  ids    = terraform_data.three[*].id
-}
-#- child/main.tf
-variable "ids" {}
-output "id" { value = var.ids[5] }
-
-module "child" {
-  source = "./child"
-  id     = ["a"]
-}
-#- child/main.tf
-variable "id" {}
-output "id" { value = upper(var.id) }
-
-module "child" {
-  source = "./child"
-  pool   = { ids = terraform_data.three[*].id, label = "" }
-}
-#- child/main.tf
-variable "pool" {}
-resource "terraform_data" "this" { count = var.pool.label == "" ? 0 : 1 }
-output "id" { value = terraform_data.this[0].id }
-
+### The finding is in the called module
 module "child" {
   source = "./child"
   id     = terraform_data.three[*].id

@@ -92,3 +92,9 @@ locals { a = var.keep ? 1 : 0 }
 ### A default that fails on purpose is quiet
 variable "env" { default = "unset" }
 locals { a = var.env != "unset" ? true : tobool("Set an environment") }
+
+### The type of an argument decides
+variable "groups" { default = ["a"] }
+resource "aws_instance" "this" { security_groups = [var.groups] }
+#>                                                 ^^^^^^^^^^^^ warning bracketed-splat: With the default of `var.groups`, the brackets create a list of lists
+#> manual: Use `var.groups` (without the brackets)

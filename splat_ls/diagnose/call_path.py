@@ -1,0 +1,66 @@
+"""Names an attribute of a called module, so that it can be evaluated with other arguments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, replace
+from typing import NamedTuple, TypeVar
+
+from splat_ls.module.declaration import owner_address
+from splat_ls.module.known_instances import InstanceKeys
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.syntax.items import Block, PlacedAttribute
+
+T = TypeVar("T")
+
+
+class CallStep(NamedTuple):
+    """A module call, or one of its instances."""
+
+    block: Block
+    instance: InstanceKeys | None = None
+
+    @property
+    def name(self) -> str:
+        return self.block.labels[0]
+
+    def called_by(self, caller: Module, unknown: str | None = None) -> Module:
+        """Like `Module.called`, for a call that another variant of the caller has already followed."""
+        called = caller.called(self.name, unknown, self.instance)
+        assert called  # Variants only differ in their values.
+        return called
+
+    def shared(self, caller: Module, key: Hashable, compute: Callable[[], T]) -> T:
+        """Shares a result with all calls of the module that have the same arguments."""
+        variables = frozenset(f"var.{attribute.name}" for _, attribute in self.block.attributes)
+        return self.called_by(caller).shared(key, compute, variables)
+
+
+@dataclass(frozen=True, slots=True)
+class InnerAttribute:
+    """An attribute of a module, or of one that `calls` lead to from there."""
+
+    placed: PlacedAttribute
+    calls: tuple[CallStep, ...] = ()
+
+    @property
+    def address(self) -> str:
+        """The address of its declaration, after the calls: `module.inner.local.id`."""
+        path = "".join(f"module.{call.name}." for call in self.calls)
+        return path + (owner_address(self.placed) or self.placed.blocks[0].type)  # `check` has no address.
+
+    @property
+    def in_called_module(self) -> InnerAttribute:
+        """The attribute as the module of the first call sees it."""
+        return replace(self, calls=self.calls[1:])
+
+    def behind(self, call: CallStep) -> InnerAttribute:
+        """Returns the attribute as the caller of its module sees it."""
+        return replace(self, calls=(call, *self.calls))
+
+    def evaluated_from(self, module: Module) -> AttributeContext:
+        """Returns the attribute with the values that a variant of the outermost module gives it."""
+        for call in self.calls:
+            module = call.called_by(module)
+        return AttributeContext(module, self.placed)

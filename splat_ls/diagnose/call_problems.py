@@ -1,0 +1,154 @@
+"""Finds the argument to blame for each failure that a call causes in its module."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from splat_ls.diagnose.call_failures import Evidence, InnerFailure, failures_in_call
+from splat_ls.diagnose.call_path import CallStep, InnerAttribute
+from splat_ls.diagnose.default_errors import is_absence, is_switched_off, is_text_for_number
+from splat_ls.diagnose.value_source import Source, with_sources
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.value.equality import are_equal
+from splat_ls.value.failure import FailureKind
+
+
+@dataclass(frozen=True, slots=True)
+class CallProblem:
+    """A failure in a called module. Its path starts with the call."""
+
+    failure: InnerFailure
+    argument: str
+    """The argument that's to blame, or `source` if it's the lack of one."""
+    missing: str | None = None
+    """For `source`, a variable that the call has to set."""
+
+    @property
+    def lacks_value(self) -> bool:
+        """Whether a value is null or empty, or a splat is too short, rather than of the wrong shape."""
+        site = self.failure.site
+        is_short_splat = site.provenance is not None and not site.failure.kind.is_about_type
+        return is_absence(site) or is_short_splat
+
+
+def argument_problems(argument: AttributeContext) -> list[CallProblem]:
+    """Returns the failures in a called module that an argument of the call is to blame for."""
+    if argument.child is None:
+        return []
+    call = argument.placed.blocks[0]
+    problems = argument.module.cached((_problems, call), lambda: list(_problems(argument.module, call))) or ()
+    return [problem for problem in problems if problem.argument == argument.placed.attribute.name]
+
+
+def is_wrong_splat_for_any_input(problem: CallProblem, argument: AttributeContext) -> bool:
+    """Returns whether an argument holds a splat or `for` whose type the module refuses, whatever the variables are."""
+    failure = problem.failure
+    if not failure.site.failure.kind.is_about_type or not argument.inference.value.provenance_within:
+        return False
+    if failure.in_called_module.attribute.calls:
+        return False  # An inner call may have no instances.
+    return Evidence.CERTAIN.accepts(failure.recurs_from(argument.module))
+
+
+def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
+    source = AttributeContext(caller.by_default, _argument(call, "source"))
+    child = source.child
+    if child is None or not source.is_surely_evaluated:
+        return
+    splats = _splats_for_open_types(caller, call, child)
+    evidence = Evidence.WRONG_TYPE if splats else Evidence.CERTAIN
+    for failure in failures_in_call(source, evidence):
+        if _is_reported_further_in(failure, caller, evidence):
+            continue
+        values = _failing_values(failure, caller, evidence)
+        if values is None:
+            continue
+        problem = _blamed(failure, values, child, evidence)
+        if problem and (failure.site.failure.is_certain or problem.argument in splats):
+            yield problem
+
+
+def _argument(call: Block, name: str) -> PlacedAttribute:
+    return next(placed for placed in attributes_in(call) if placed.attribute.name == name)
+
+
+def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
+    """Returns the arguments that pass the result of a splat or `for` to a variable without an exact type.
+
+    Their elements may not be known one by one, so that a failure for each of them is never certain.
+    """
+    names = set()
+    for placed in attributes_in(call):
+        variable = f"var.{placed.attribute.name}"
+        has_open_type = child.declaration(variable) and not child.value(variable).type.is_exact
+        if has_open_type and caller.inference(placed).value.provenance_within:
+            names.add(placed.attribute.name)
+    return names
+
+
+def _is_reported_further_in(failure: InnerFailure, caller: Module, evidence: Evidence) -> bool:
+    """Returns whether a failure happens for any arguments, or a call on its path causes it by itself."""
+    child = caller.child(failure.attribute.calls[0].name)
+    assert child  # The path has been followed before.
+    in_child = failure.in_called_module
+    if evidence.accepts(in_child.recurs_from(child)):
+        return True
+    if not in_child.attribute.calls:
+        return False
+    return _failing_values(in_child, child, evidence) is not None or _is_reported_further_in(in_child, child, evidence)
+
+
+def _failing_values(failure: InnerFailure, caller: Module, evidence: Evidence) -> Module | None:
+    """Returns the caller with the values that count for a failure. None if it only fails with placeholders."""
+    site = failure.site
+    if is_switched_off(site):
+        weakest = Source.BLANK
+    elif site.failure.kind is FailureKind.NULL and (site.failure.actual.is_collection or site.provenance):
+        weakest = Source.OFF  # A loop over a null list, or `"logs/${one(x[*].id)}"`.
+    else:
+        weakest = Source.WRITTEN  # `name = var.name` with `default = null`: the caller's callers set it.
+    arguments = attributes_in(failure.attribute.calls[0].block)
+    variables = frozenset().union(*map(caller.variables_read, arguments))
+    values = with_sources(caller, variables, weakest)
+    if is_text_for_number(site) or not evidence.accepts(failure.recurs_from(values)):
+        return None
+    return values
+
+
+def _blamed(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> CallProblem | None:
+    """Blames the argument that gives the failing value, or else one that leads there, or else a missing one."""
+    call = failure.attribute.calls[0]
+    in_child = failure.in_called_module
+    names = _variables_read(in_child.attribute, child)
+    passed = [placed.attribute.name for placed in attributes_in(call.block) if placed.attribute.name in names]
+    without = {name: in_child.recurs_from(call.called_by(caller, unknown=name)) for name in passed}
+
+    for name in passed:
+        if without[name] is None and _differs_from_default(call, caller, child, name):
+            return CallProblem(failure, name)
+    for name in passed:
+        # `with_gateway = true` reaches `element(var.ranges, 0)`, which fails with or without it.
+        if not evidence.accepts(without[name]) and _differs_from_default(call, caller, child, name):
+            return CallProblem(failure, name)
+    for name in passed:
+        if without[name] is None:
+            return CallProblem(failure, name)  # `ranges = []`, as by default.
+    for name in sorted(names.difference(passed)):
+        if in_child.recurs_from(call.called_by(caller, unknown=name)) is None:
+            return CallProblem(failure, "source", missing=name)
+    return None
+
+
+def _variables_read(attribute: InnerAttribute, module: Module) -> set[str]:
+    """Returns the names of a module's variables that an attribute can depend on, maybe through a call."""
+    readers: Sequence[PlacedAttribute] = [attribute.placed]
+    if attribute.calls:
+        readers = list(attributes_in(attribute.calls[0].block))
+    return {variable.removeprefix("var.") for placed in readers for variable in module.variables_read(placed)}
+
+
+def _differs_from_default(call: CallStep, caller: Module, child: Module, name: str) -> bool:
+    return not are_equal(call.called_by(caller).value(f"var.{name}"), child.by_default.value(f"var.{name}"))

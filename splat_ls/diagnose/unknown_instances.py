@@ -1,0 +1,101 @@
+"""Finds the `count` or `for_each` in a called module that an argument leaves unknown until apply."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from splat_ls.diagnose.call_path import CallStep, InnerAttribute
+from splat_ls.module.module import Module
+from splat_ls.module.resolve import repetition_of
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.value.value import Tristate
+
+
+def left_unknown_by(argument: AttributeContext) -> InnerAttribute | None:
+    """Returns the first `count`, `for_each` or `enabled` that an argument of a module call is to blame for."""
+    child = argument.child
+    if child is None or child.declaration(argument.child_variable) is None or not _may_be_computed(argument):
+        return None
+    called = argument.by_default.called
+    if called is None or argument.by_default.reach is not Tristate.YES:
+        return None
+    call = CallStep(argument.placed.blocks[0])
+    without_argument = call.called_by(argument.module.by_default, unknown=argument.placed.attribute.name)
+    for repetition in _unknown_repetitions(child, called, argument.child_variable):
+        if not _has_unknown_instances(repetition.evaluated_from(without_argument)):
+            return repetition
+    return None
+
+
+def _may_be_computed(argument: AttributeContext) -> bool:
+    if argument.inference.failures:
+        return False  # It has a finding of its own: `topic = [x.id]` for a string.
+    return argument.inference.value.computed_within is not Tristate.NO
+
+
+def _unknown_repetitions(child: Module, called: Module, variable: str) -> list[InnerAttribute]:
+    """Returns those that read a variable. `called` is `child` with the arguments of a call."""
+    distinct: dict[PlacedAttribute, InnerAttribute] = {}  # Many paths of calls can lead to the same attribute.
+    for placed in _deciders_that_read(child, variable):
+        reader = AttributeContext(called, placed)
+        if reader.reach is Tristate.NO:
+            continue
+        if _has_unknown_instances(reader):
+            distinct.setdefault(placed, InnerAttribute(placed))
+        for repetition in _in_inner_call(reader):
+            distinct.setdefault(repetition.placed, repetition)
+    return list(distinct.values())
+
+
+def _in_inner_call(argument: AttributeContext) -> list[InnerAttribute]:
+    """Returns the unknown repetitions in the module that an attribute is an argument for."""
+    child = argument.child
+    if child is None or not _may_be_computed(argument):
+        return []
+    called = argument.called
+    if called is None:
+        return []
+    call = CallStep(argument.placed.blocks[0])
+    find = partial(_unknown_repetitions, child, called, argument.child_variable)
+    found = call.shared(argument.module, (_unknown_repetitions, argument.child_variable), find)
+    return [repetition.behind(call) for repetition in found]
+
+
+def _has_unknown_instances(attribute: AttributeContext) -> bool:
+    if not repetition_of(attribute.placed) or attribute.inference.value.computed is not Tristate.YES:
+        return False
+    return not any(failure.is_certain for failure in attribute.inference.failures)
+
+
+def _deciders_that_read(module: Module, variable: str) -> Sequence[PlacedAttribute]:
+    def find() -> list[PlacedAttribute]:
+        return [placed for placed in _deciders(module) if variable in module.variables_read(placed)]
+
+    return module.cached((_deciders_that_read, variable), find) or ()
+
+
+def _deciders(module: Module) -> Sequence[PlacedAttribute]:
+    """Returns each `count`, `for_each` and `enabled`, and the arguments that reach one in a called module."""
+
+    def find() -> Iterator[PlacedAttribute]:
+        for address in sorted(module.addresses):
+            declaration = module.declaration(address)
+            if declaration is None:
+                continue  # It's declared twice.
+            if repetition_argument := declaration.placed(declaration.repetition.value):
+                yield repetition_argument
+            if declaration.block.type == "module":
+                yield from _deciding_arguments(module, declaration.block)
+
+    return module.cached(_deciders, lambda: list(find())) or ()
+
+
+def _deciding_arguments(module: Module, call: Block) -> Iterator[PlacedAttribute]:
+    child = module.child(call.labels[0])
+    if child is None:
+        return
+    for argument in attributes_in(call):
+        if _deciders_that_read(child, f"var.{argument.attribute.name}"):
+            yield argument

@@ -1,0 +1,91 @@
+"""Lists the instances of blocks one by one, where `count` or `for_each` is known.
+
+An inference covers all instances at once, so it misses a failure that only some of them have.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import islice
+from typing import Final, TypeAlias
+
+from splat_ls.evaluate.evaluate import evaluate
+from splat_ls.module.declaration import Repetition
+from splat_ls.module.instances import ANY_OBJECT, has_instances, repeated
+from splat_ls.module.resolve import Resolver, iterator_name, look_up, repetition_arguments
+from splat_ls.syntax.items import Block, PlacedAttribute
+from splat_ls.syntax.nodes import mentions
+from splat_ls.value.scope import Scope
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Tristate, Value, number_value, object_value, string_value
+
+InstanceKeys: TypeAlias = tuple[str | int, ...]
+"""The key or position of an instance in each block, outermost first."""
+
+_MAX_LISTED: Final = 100
+"""Later instances are only covered by the inference of all instances. Each listed one takes an evaluation."""
+
+
+@dataclass(frozen=True, slots=True)
+class Instance:
+    """An instance of a block and of the `dynamic` blocks around an attribute, and the names that they bind."""
+
+    keys: InstanceKeys = ()
+    bound: Mapping[str, Value] = field(default_factory=dict)
+
+    def is_read_by(self, placed: PlacedAttribute) -> bool:
+        """Returns whether an attribute uses `each`, `count` or an iterator."""
+        attribute = placed.attribute
+        names = [name for name in self.bound if name in attribute.text]  # Most attributes needn't be parsed.
+        return any(attribute.value and mentions(attribute.value, name) for name in names)
+
+
+def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instance]:
+    """Returns the instances of `repeating_blocks` that definitely exist."""
+    repetitions = list(repetition_arguments(module, blocks))
+    return list(islice(_instances(module, repetitions, outer=Instance()), _MAX_LISTED))
+
+
+def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: Instance) -> Iterator[Instance]:
+    if not repetitions:
+        yield outer
+        return
+    repetition, *inner_repetitions = repetitions
+    deciding = module.inference(repetition).value
+    if repetition.attribute.value and outer.is_read_by(repetition):
+        deciding = evaluate(repetition.attribute.value, Scope(partial(look_up, module), outer.bound))
+    for key, bound in _bindings(repetition, deciding):
+        yield from _instances(module, inner_repetitions, Instance((*outer.keys, key), {**outer.bound, **bound}))
+
+
+def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[str | int, Mapping[str, Value]]]:
+    """Yields the key of each instance of one block, and the name that it binds."""
+    if deciding.is_secret:
+        return  # `each.key` mustn't lose the mark.
+    block = repetition.blocks[-1]
+    match Repetition(repetition.attribute.name):
+        case Repetition.ENABLED if has_instances(Repetition.ENABLED, deciding) is Tristate.YES:
+            yield 0, {}
+        case Repetition.COUNT:
+            for index in range(repeated(Repetition.COUNT, ANY_OBJECT, deciding).length or 0):
+                yield index, {"count": object_value({"index": number_value(index)})}
+        case Repetition.FOR_EACH if block.type == "dynamic":
+            yield from ((key, {iterator_name(block): iterator}) for key, iterator in _iterators(deciding))
+        case Repetition.FOR_EACH if deciding.is_map or deciding.type.kind is Kind.SET:
+            yield from ((key, {"each": iterator}) for key, iterator in _iterators(deciding))
+
+
+def _iterators(source: Value) -> Iterator[tuple[str | int, Value]]:
+    """Yields the name or position of each member of a `for_each`, and the value of `each` for it."""
+    if not source.is_complete:
+        return
+    names = source.names
+    for position, member in enumerate(map(source.inherited, source.members)):
+        if names:
+            yield names[position], object_value({"key": string_value(names[position]), "value": member})
+        elif source.type.kind is Kind.SET:
+            yield position, object_value({"key": member, "value": member})
+        else:
+            yield position, object_value({"key": number_value(position), "value": member})

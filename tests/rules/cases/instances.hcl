@@ -1,0 +1,66 @@
+### One of the known instances fails
+resource "terraform_data" "this" {
+  for_each = { a = { size = 1 }, b = {} }
+  input    = each.value.size
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is empty
+}
+
+variable "pools" { default = { a = { disk = { size = 1 } }, b = { disk = null } } }
+resource "terraform_data" "this" {
+  for_each = var.pools
+  input    = each.value.disk.size
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: `each.value.disk` is null
+}
+
+variable "zones" { default = ["a", "b"] }
+resource "terraform_data" "this" {
+  count = 3
+  input = var.zones[count.index]
+}
+
+resource "terraform_data" "port" { for_each = { http = 80 } }
+resource "terraform_data" "this" {
+  for_each = toset(["http", "tls"])
+  input    = terraform_data.port[each.key].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no `[each.key]`
+}
+
+resource "aws_security_group" "this" {
+  for_each = { a = [], b = [{ from = 1 }, { port = 2 }] }
+  dynamic "ingress" {
+    for_each = each.value
+    content { from_port = ingress.value.from }
+#>                        ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `ingress.value` has no `from`
+  }
+}
+
+### The instance that would fail doesn't get there
+resource "terraform_data" "this" {
+  for_each = { a = { kind = "disk", size = 1 }, b = { kind = "none" } }
+  input    = each.value.kind == "disk" ? each.value.size : 0
+}
+
+resource "terraform_data" "this" {
+  for_each = { a = { size = 1 }, b = {} }
+  input    = try(each.value.size, 0)
+}
+
+resource "aws_instance" "this" {
+  for_each = { a = { kind = "disk", size = 1 }, b = { kind = "none" } }
+  dynamic "root_block_device" {
+    for_each = each.value.kind == "disk" ? [1] : []
+    content { volume_size = each.value.size }
+  }
+}
+
+resource "terraform_data" "this" {
+  count = 3
+  input = count.index < 2 ? ["a", "b"][count.index] : element(["a", "b"], count.index)
+}
+
+### The list is a placeholder
+variable "zones" { default = [] }
+resource "terraform_data" "this" {
+  count = 3
+  input = var.zones[count.index]
+}
