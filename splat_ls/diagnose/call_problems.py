@@ -8,10 +8,12 @@ from dataclasses import dataclass
 from splat_ls.diagnose.call_failures import Evidence, InnerFailure, failures_in_call
 from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.diagnose.default_errors import is_absence, is_switched_off, is_text_for_number
-from splat_ls.diagnose.value_source import Source, with_sources
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.value_source import Source, weaker_variables
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.syntax.nodes import AttributeStep, IndexStep
 from splat_ls.value.equality import are_equal
 from splat_ls.value.failure import FailureKind
 
@@ -61,7 +63,7 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
     splats = _splats_for_open_types(caller, call, child)
     evidence = Evidence.WRONG_TYPE if splats else Evidence.CERTAIN
     for failure in failures_in_call(source, evidence):
-        if _is_reported_further_in(failure, caller, evidence):
+        if _arises_further_in(failure, caller, evidence):
             continue
         values = _failing_values(failure, caller, evidence)
         if values is None:
@@ -89,16 +91,25 @@ def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[st
     return names
 
 
-def _is_reported_further_in(failure: InnerFailure, caller: Module, evidence: Evidence) -> bool:
-    """Returns whether a failure happens for any arguments, or a call on its path causes it by itself."""
+def _arises_further_in(failure: InnerFailure, caller: Module, evidence: Evidence) -> bool:
+    """Returns whether a failure isn't up to the call: the module fails anyway, or one of its own calls is to blame."""
     child = caller.child(failure.attribute.calls[0].name)
     assert child  # The path has been followed before.
     in_child = failure.in_called_module
     if evidence.accepts(in_child.recurs_from(child)):
         return True
     if not in_child.attribute.calls:
+        return _has_wrong_type_by_default(in_child, child)
+    return _failing_values(in_child, child, evidence) is not None or _arises_further_in(in_child, child, evidence)
+
+
+def _has_wrong_type_by_default(failure: InnerFailure, module: Module) -> bool:
+    """Returns whether a module can't take the type of its own default: `1 - var.on` with `default = false`."""
+    in_call = failure.site.failure
+    by_default = failure.recurs_from(module.by_default)
+    if by_default is None or in_call.kind is not FailureKind.TYPE or by_default.kind is not FailureKind.TYPE:
         return False
-    return _failing_values(in_child, child, evidence) is not None or _is_reported_further_in(in_child, child, evidence)
+    return by_default.actual.is_primitive and by_default.actual.type == in_call.actual.type
 
 
 def _failing_values(failure: InnerFailure, caller: Module, evidence: Evidence) -> Module | None:
@@ -106,16 +117,25 @@ def _failing_values(failure: InnerFailure, caller: Module, evidence: Evidence) -
     site = failure.site
     if is_switched_off(site):
         weakest = Source.BLANK
-    elif site.failure.kind is FailureKind.NULL and (site.failure.actual.is_collection or site.provenance):
-        weakest = Source.OFF  # A loop over a null list, or `"logs/${one(x[*].id)}"`.
+    elif _is_null_list_or_splat(site):
+        weakest = Source.OFF
     else:
         weakest = Source.WRITTEN  # `name = var.name` with `default = null`: the caller's callers set it.
     arguments = attributes_in(failure.attribute.calls[0].block)
     variables = frozenset().union(*map(caller.variables_read, arguments))
-    values = with_sources(caller, variables, weakest)
+    values = caller.without_defaults(weaker_variables(caller, variables, weakest))
     if is_text_for_number(site) or not evidence.accepts(failure.recurs_from(values)):
         return None
     return values
+
+
+def _is_null_list_or_splat(site: ErrorSite) -> bool:
+    """Returns whether a failure is like `length(var.names)` or `"logs/${one(x[*].id)}"`, but not `var.site.name`."""
+    if site.failure.kind is not FailureKind.NULL:
+        return False
+    if site.provenance:
+        return True
+    return site.failure.actual.is_collection and not isinstance(site.step, AttributeStep | IndexStep)
 
 
 def _blamed(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> CallProblem | None:

@@ -9,7 +9,7 @@ from typing import Final
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.messages import as_code
 from splat_ls.diagnose.type_errors import is_assertion, is_intended
-from splat_ls.diagnose.value_source import Source, is_certain_with, source_of, with_values
+from splat_ls.diagnose.value_source import Source, source_of, weaker_variables
 from splat_ls.module.declaration import owner_address, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
@@ -51,11 +51,14 @@ def failure_source(site: ErrorSite, attribute: AttributeContext) -> Source:
     """Returns the weakest kind of value that one of `default_errors` needs. `attribute` is inferred for any caller."""
     if is_text_for_number(site):
         return Source.PLACEHOLDER
-    written = site.recurs_in(with_values(attribute, Source.WRITTEN))
+    module = attribute.module
+    variables = module.variables_read(attribute.placed)
+    written = _recurrence_without(weaker_variables(module, variables, Source.WRITTEN), site, module)
     if written and (written.is_certain or written.kind.is_about_type):
         return Source.WRITTEN  # A wrong type stays wrong, whichever switch leads there.
     # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
-    if is_certain_with(site, with_values(attribute, Source.BLANK if is_switched_off(site) else Source.OFF)):
+    weakest = Source.BLANK if is_switched_off(site) else Source.OFF
+    if _fails_without(weaker_variables(module, variables, weakest), site, module):
         return Source.OFF
     return Source.PLACEHOLDER
 
@@ -110,11 +113,17 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
 
 def _fails_without(variables: set[str], site: ErrorSite, module: Module) -> bool:
     """Returns whether a failure is still certain without the defaults of some variables."""
+    failure = _recurrence_without(variables, site, module)
+    return failure is not None and failure.is_certain
+
+
+def _recurrence_without(variables: set[str], site: ErrorSite, module: Module) -> Failure | None:
+    """Returns the failure of the same operand in a plan that only knows the types of some variables."""
     placed = site.attribute.placed
     # All failures of an attribute ask for the same inferences.
     key = (owner_address(placed), placed.attribute, placed.blocks[1:], frozenset(variables))
     failures = module.cached(key, lambda: AttributeContext(module.without_defaults(variables), placed).failures) or ()
-    return any(failure.operand is site.failure.operand and failure.is_certain for failure in failures)
+    return next((failure for failure in failures if failure.operation == site.failure.operation), None)
 
 
 def _is_choice(failure: Failure) -> bool:
@@ -127,17 +136,17 @@ def _is_choice(failure: Failure) -> bool:
 def describe_defaults(module: Module, variables: Sequence[str]) -> str:
     """Returns the values of some variables as a clause: ``when `var.on` is false``."""
     states = []
-    sources = []
+    unshown = []
     for variable in variables:
         if state := _state(module, variable):
             states.append(f"{as_code(variable)} is {state}")
         else:
-            sources.append(describe_source(module, variable))
+            unshown.append(variable)
     clauses = []
     if states:
         clauses.append("when " + " and ".join(states))
-    if sources:
-        clauses.append("with " + " and ".join(sources))
+    if unshown:
+        clauses.append(f"with {describe_sources(module, unshown)}")
     return ", ".join(clauses)
 
 
@@ -158,12 +167,23 @@ def _state(module: Module, variable: str) -> str | None:
     return text if reads_as_word else as_code(text)
 
 
-def describe_source(module: Module, variable: str) -> str:
-    """Names the default or the file that gives a variable its value."""
+def describe_sources(module: Module, variables: Sequence[str]) -> str:
+    """Names the defaults and files that give some variables their values."""
+    by_file: dict[str | None, list[str]] = {}
+    for variable in variables:
+        by_file.setdefault(tfvars_name(module, variable), []).append(as_code(variable))
+    phrases = []
+    for file, names in by_file.items():
+        ending = "s" if len(names) > 1 else ""
+        listed = " and ".join(names)
+        phrases.append(f"the value{ending} of {listed} in {file}" if file else f"the default{ending} of {listed}")
+    return " and ".join(phrases)
+
+
+def tfvars_name(module: Module, variable: str) -> str | None:
+    """Returns the name of the file that sets a variable."""
     given = module.declaration(tfvars_address(variable))
-    if given is None:
-        return f"the default of {as_code(variable)}"
-    return f"the value of {as_code(variable)} in {os.path.basename(given.path)}"
+    return os.path.basename(given.path) if given else None
 
 
 def missing_instance(site: ErrorSite) -> BlockReference | None:

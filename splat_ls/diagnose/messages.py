@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import takewhile
 from typing import Final, NamedTuple
 
@@ -79,6 +79,11 @@ def as_clause(sentence: str) -> str:
 
 def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
+    sentence = _describe_operation(site)
+    return f"{sentence} in some instances" if site.failure.is_in_some_instances else sentence
+
+
+def _describe_operation(site: ErrorSite) -> str:
     failure = site.failure
     node = failure.node
     if skipped := skipped_key(site):
@@ -127,17 +132,25 @@ def describe_catch(site: ErrorSite) -> str | None:
 
 def a_kind(type_: Type) -> str:
     """Returns the kind of a type with its article: `a list`, `an object`."""
-    noun = _noun(type_)
-    return f"an {noun}" if noun[0] == "o" else f"a {noun}"
+    nouns = _alternatives(_nouns(type_))
+    return f"an {nouns}" if nouns[0] == "o" else f"a {nouns}"
 
 
-def _noun(type_: Type) -> str:
+def _plural_kind(type_: Type) -> str:
+    """Returns `lists`, or `bools, lists or maps`."""
+    return _alternatives([f"{noun}s" for noun in _nouns(type_)])
+
+
+def _nouns(type_: Type) -> list[str]:
     """People call a tuple a list, and an object with arbitrary keys a map."""
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
-        return str(type_.kind.value)
-    nouns = sorted({_COLLECTION_NOUNS.get(kind, kind.value) for kind in type_.kinds})
-    *others, last = nouns or ["value"]
-    return f"{', '.join(others)} or {last}" if others else str(last)
+        return [str(type_.kind.value)]
+    return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
+
+
+def _alternatives(words: Sequence[str]) -> str:
+    *others, last = words
+    return f"{', '.join(others)} or {last}" if others else last
 
 
 def _describe_count(call: Call) -> str:
@@ -162,16 +175,15 @@ def _describe_null(null: Context) -> str:
     while isinstance(null.consumer, Conditional) and null.consumer.condition is not null.outer.node:
         null = null.outer.parent  # `for_each = var.on ? [1] : null`
     requirement = _requirement(null)
-    if requirement.endswith(" takes"):
-        return f"{requirement.removesuffix(' takes')} doesn't take null"
-    return f"{requirement.removesuffix(' must be')} can't be null"
+    return f"{requirement.subject} {requirement.verb.negated} null"
 
 
 def _describe_step(site: ErrorSite) -> str:
     """Returns the sentence for an attribute or index that a value doesn't have."""
     failure = site.failure
     node, at = site.position
-    step = as_code(site.name or equivalent_steps(node, site.context.source_text, at, at + 1))
+    step_code = site.name or equivalent_steps(node, site.context.source_text, at, at + 1)
+    step = as_code(step_code)
     path = _path_before_step(site)
     subject = as_code(path) if path else None
 
@@ -189,6 +201,8 @@ def _describe_step(site: ErrorSite) -> str:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
     if failure.actual.length == 0 and (subject or not site.name):
         return f"{subject or 'Each element'} is empty"
+    if subject and not site.name and not short_code(step_code):
+        return f"{subject} has no such {'key' if failure.actual.is_map else 'index'}"
     is_loop_variable = at == 0 and isinstance(node.source, Variable)
     if subject and not is_loop_variable:
         return f"{subject} has no {step}"
@@ -236,7 +250,7 @@ def _describe_mismatch(site: ErrorSite) -> str:
     if is_assigned_block(context):
         return f"{as_code(context.placed.attribute.name)} takes no object. A nested block is written without `=`"
     if _is_meant_to_be_joined(context, failure.actual):
-        return f"`+` can't join {_noun(failure.actual.type)}s"
+        return f"`+` can't join {_plural_kind(failure.actual.type)}"
 
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
@@ -246,10 +260,10 @@ def _describe_mismatch(site: ErrorSite) -> str:
             return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
-            expected = f"{_noun(failure.expected)}s"  # Any number of arguments: "`merge` takes maps".
+            expected = _plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
     is_declared = failure.demand is Demand.ATTRIBUTE  # Otherwise, the expected type may be that of a secret value.
     if is_declared and (difference := _difference(failure.expected, failure.actual)):
-        subject = _requirement(context).removesuffix(" takes").removesuffix(" must be")
+        subject = _requirement(context).subject
         return f"{subject} needs {as_code(difference.path)} to be {difference.expected}, not {difference.actual}"
     if actual == expected:
         return f"{_requirement(context)} {expected} of another type"
@@ -299,35 +313,53 @@ def _is_same_collection(first: Type, second: Type) -> bool:
     return any(first.kinds & kinds and second.kinds & kinds for kinds in (SEQUENCES, MAPS))
 
 
-def _requirement(context: Context) -> str:
-    """Returns the start of a sentence about the type that a node must have: `` `join` takes``."""
+class _Verb(NamedTuple):
+    plain: str
+    negated: str
+
+
+_TAKES: Final = _Verb("takes", "doesn't take")
+_MUST_BE: Final = _Verb("must be", "can't be")
+
+
+class _Requirement(NamedTuple):
+    """The start of a sentence about the type that a node must have: `` `join` takes``."""
+
+    subject: str
+    verb: _Verb
+
+    def __str__(self) -> str:
+        return f"{self.subject} {self.verb.plain}"
+
+
+def _requirement(context: Context) -> _Requirement:
     node = context.outer.node
     match context.consumer:
         case Call(name="lookup", arguments=(_, _, default)) if default is node:
-            return "The default of `lookup` must be"
+            return _Requirement("The default of `lookup`", _MUST_BE)
         case Call(name=name) | Unary(operator=name) | Binary(operator=name):
-            return f"`{name}` takes"
+            return _Requirement(f"`{name}`", _TAKES)
         case For(source=source) | TemplateFor(source=source) if source is node:
-            return "`for` takes"
+            return _Requirement("`for`", _TAKES)
         case For(key=key) | ObjectItem(key=key) if key is node:
-            return "A key must be"
+            return _Requirement("A key", _MUST_BE)
         case ObjectItem() as item:
-            return f"{as_code(key_name(item) or context.one_line_of(item.key))} takes"
+            return _Requirement(as_code(key_name(item) or context.one_line_of(item.key)), _TAKES)
         case Tuple():
-            return "This element must be"
+            return _Requirement("This element", _MUST_BE)
         case IndexStep():
-            return "The index must be"
+            return _Requirement("The index", _MUST_BE)
         case None if context.placed.blocks[-1].type == "output":
-            return "The output takes"
+            return _Requirement("The output", _TAKES)
         case None:
-            return f"{as_code(context.placed.attribute.name)} takes"
-    return "A condition must be"
+            return _Requirement(as_code(context.placed.attribute.name), _TAKES)
+    return _Requirement("A condition", _MUST_BE)
 
 
-def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
+def _contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a_kind) -> tuple[str, str]:
     """Returns the expected and the actual type, just deep enough to show the difference."""
-    wanted = a_kind(expected)
-    given = a_kind(actual.type)
+    wanted = name_kind(expected)
+    given = name_kind(actual.type)
     if not _is_same_collection(expected, actual.type):
         return wanted, given
     if name := missing_attribute(actual, expected):
@@ -335,10 +367,10 @@ def _contrast(expected: Type, actual: Value) -> tuple[str, str]:
 
     if misfit := _misfit(expected, actual):
         key, member = misfit
-        inner_wanted, inner_given = _contrast(expected.member(key), member)
+        inner_wanted, inner_given = _contrast(expected.member(key), member, name_kind=_plural_kind)
         if actual.is_map:
             given = wanted  # An object converts to a map, so that isn't the difference.
-        return f"{wanted} of {_plural(inner_wanted)}", f"{given} of {_plural(inner_given)}"
+        return f"{wanted} of {inner_wanted}", f"{given} of {inner_given}"
     return wanted, given
 
 
@@ -397,17 +429,3 @@ def _unshared_attribute(first: Type, second: Type) -> str | None:
         path = _unshared_attribute(first.member(0), second.member(0))
         return path and f"[*]{path}"
     return None
-
-
-def _plural(phrase: str) -> str:
-    """Turns `a bool, list or map of strings` into `bools, lists or maps of strings`."""
-    _article, *words = phrase.split()
-    noun_count = words.index("or") + 2 if words[0].endswith(",") or words[1:2] == ["or"] else 1
-    nouns = [_plural_noun(word) for word in words[:noun_count]]
-    return " ".join([*nouns, *words[noun_count:]])
-
-
-def _plural_noun(word: str) -> str:
-    if word == "or":
-        return word
-    return word.replace(",", "s,") if word.endswith(",") else f"{word}s"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 from enum import Enum
 
-from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.module.declaration import environment_address, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
@@ -21,22 +20,17 @@ class Source(Enum):
     PLACEHOLDER = "a default of `[]` or `{}`, which every caller replaces, or one that an environment replaces"
 
 
-def with_values(attribute: AttributeContext, weakest: Source) -> AttributeContext:
-    """Returns an attribute as a plan sees it. Of variables with a source after `weakest`, only the type is known."""
-    variables = attribute.module.variables_read(attribute.placed)
-    return AttributeContext(with_sources(attribute.module, variables, weakest), attribute.placed)
+def with_written_values(attribute: AttributeContext) -> AttributeContext:
+    """Returns an attribute as a plan sees it, except that only the type of other variables is known."""
+    module = attribute.module
+    ignored = weaker_variables(module, module.variables_read(attribute.placed), Source.WRITTEN)
+    return AttributeContext(module.without_defaults(ignored), attribute.placed)
 
 
-def with_sources(module: Module, variables: Iterable[str], weakest: Source) -> Module:
-    """Like `with_values`, for any code that only reads some variables."""
+def weaker_variables(module: Module, variables: Iterable[str], source: Source) -> set[str]:
+    """Returns the variables whose values are less likely to be used than those from a source."""
     order = list(Source)
-    ignored = {variable for variable in variables if order.index(source_of(module, variable)) > order.index(weakest)}
-    return module.without_defaults(ignored)
-
-
-def is_certain_with(site: ErrorSite, attribute: AttributeContext) -> bool:
-    failure = site.recurs_in(attribute)
-    return failure is not None and failure.is_certain
+    return {variable for variable in variables if order.index(source_of(module, variable)) > order.index(source)}
 
 
 def source_of(module: Module, variable: str) -> Source:
@@ -45,6 +39,14 @@ def source_of(module: Module, variable: str) -> Source:
     if is_set_by_environment(module, variable):
         return Source.PLACEHOLDER
     return _source_of_default(module.by_default.value(variable))
+
+
+def has_default_in_plan(module: Module, variable: str) -> bool:
+    """Returns whether a variable has a default that no tfvars file of the plan replaces."""
+    declaration = module.declaration(variable)
+    if declaration is None or "default" not in declaration.arguments:
+        return False
+    return module.declaration(tfvars_address(variable)) is None
 
 
 def is_set_by_environment(module: Module, variable: str) -> bool:

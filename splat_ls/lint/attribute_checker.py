@@ -142,6 +142,7 @@ def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Fi
         fix_elsewhere=next((fix for fix in fixes if fix.local), None),
         category=reported.rule.category,
         topics=reported.rule.topics,
+        assumes_defaults=reported.assumes_defaults,
         cause=violation.cause,
         shape=violation.shape,
         origin=violation.origin,

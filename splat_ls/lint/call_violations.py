@@ -19,8 +19,10 @@ def call_violation(problem: CallProblem, argument: AttributeContext, severity: S
     address = as_code(problem.failure.attribute.in_called_module.address)
     reason = as_clause(describe(problem.failure.site))
     if problem.missing:
-        return _violation(argument, f"Without {as_code(problem.missing)}, the module's {address} fails: {reason}")
-    return _violation(argument, f"This makes the module's {address} fail: {reason}", severity)
+        message = f"Without {as_code(problem.missing)}, the module's {address} fails: {reason}"
+    else:
+        message = f"This makes the module's {address} fail: {reason}"
+    return _violation(argument, message, severity)
 
 
 def unknown_count_in_call(argument: AttributeContext) -> Iterator[Violation]:

@@ -19,7 +19,8 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Tuple, has_splat
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
-_ONCE_MISMATCHED: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
+_FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
+"""The functions whose argument used to get `type-mismatch` if it's a single object."""
 
 
 def former_codes(reported: Reported) -> Iterator[str]:
@@ -50,7 +51,7 @@ def former_codes(reported: Reported) -> Iterator[str]:
             yield "map-splat"  # `merge(module.site.*...)`
         case Context(node=Tuple()) if violation.cause and violation.cause.is_here:
             yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
-        case Context() if code == "missing-splat" and context.consuming_function in _ONCE_MISMATCHED:
+        case Context() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
             yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from splat_ls.diagnose.default_errors import describe_source
+from splat_ls.diagnose.default_errors import describe_sources, tfvars_name
 from splat_ls.diagnose.messages import as_clause, as_code
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.module.declaration import tfvars_address
@@ -23,11 +23,11 @@ def with_source(message: str, module: Module, variables: Sequence[str]) -> str:
     """Returns a message that starts by naming the defaults or files that it's about."""
     if not variables:
         return f"With the arguments of the module, {as_clause(message)}"
-    sources = " and ".join(describe_source(module, variable) for variable in variables)
     if len(variables) == 1 and message.startswith(as_code(variables[0])):
         # "With its default, `var.subnets` is a map, not a list"
-        sources = sources.replace("the ", "its ", 1).replace(f" of {as_code(variables[0])}", "")
-    return f"With {sources}, {as_clause(message)}"
+        file = tfvars_name(module, variables[0])
+        return f"With its value in {file}, {message}" if file else f"With its default, {message}"
+    return f"With {describe_sources(module, variables)}, {as_clause(message)}"
 
 
 def advice_only(fixes: Sequence[Fix], attribute: AttributeContext) -> Iterator[Fix]:

@@ -62,3 +62,20 @@ def test_a_file_that_cannot_be_read_may_set_any_variable(splat_ls):
 def test_the_hook_checks_the_module_of_a_changed_file(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": "other = 1"})
     assert "fails-by-default" in splat_ls("check --modules envs/prod.tfvars").out
+
+
+@pytest.mark.parametrize(
+    ("files", "options", "has_hint"),
+    [
+        ({"main.tf": SUBNETS + SWITCH}, "", True),
+        ({"main.tf": NULL_LIST}, "", True),
+        ({"main.tf": SWITCH, "prod.tfvars": "on = false"}, "--var-file prod.tfvars", False),
+        ({"main.tf": SWITCH, "terraform.tfvars": "on = false"}, "", False),
+        ({"main.tf": SWITCH.replace("[0].id", ".id")}, "", False),
+    ],
+)
+def test_the_summary_says_once_that_a_var_file_may_help(splat_ls, files, options, has_hint):
+    splat_ls.write(files)
+    ran = splat_ls(f"check {options}")
+    assert ran.status == 1
+    assert ran.out.count("--var-file") == ran.out.splitlines()[-1].count("--var-file") == int(has_hint)

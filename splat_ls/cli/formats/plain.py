@@ -68,6 +68,13 @@ def summary(reports: Sequence[Report], files: int, *, has_baseline: bool) -> str
     return found
 
 
+def var_file_hint(reports: Sequence[Report]) -> str | None:
+    """Returns advice if some findings may only come from defaults that a tfvars file replaces."""
+    if not any(report.finding.assumes_defaults for report in reports):
+        return None
+    return "If a tfvars file replaces the defaults, pass it with `--var-file`."
+
+
 def subject(number: int, total: int) -> str:
     """Returns how a sentence about some of the findings begins."""
     if number < total:

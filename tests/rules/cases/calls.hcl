@@ -154,17 +154,23 @@ variable "zones" { default = [] }
 output "first" { value = var.create ? var.zones[0] : "" }
 
 ### The argument is a placeholder of the caller
-variable "zones" { default = [] }
-variable "prefix" { default = null }
+variable "racks" { default = [] }
+variable "stem" { default = null }
+variable "plant" {
+  type    = object({ name = string })
+  default = null
+}
 module "child" {
   source = "./child"
-  zones  = var.zones
-  prefix = var.prefix
+  racks  = var.racks
+  stem   = var.stem
+  plant  = var.plant
 }
 #- child/main.tf
-variable "zones" {}
-variable "prefix" {}
-output "first" { value = [element(var.zones, 0), "${var.prefix}-a"] }
+variable "racks" {}
+variable "stem" {}
+variable "plant" {}
+output "first" { value = [element(var.racks, 0), "${var.stem}-a", var.plant.name] }
 
 module "child" {
   source  = "./child"
@@ -195,6 +201,15 @@ module "child" {
 variable "on" {}
 variable "zones" { type = list(string) }
 output "first" { value = var.on ? var.zones[0] : "" }
+
+### The module can't even take the type of its own default
+module "child" {
+  source = "./child"
+  on     = true
+}
+#- child/main.tf
+variable "on" { default = false }
+resource "terraform_data" "this" { count = 1 - var.on }
 
 ### The module has a finding for it, whoever calls it
 module "child" {

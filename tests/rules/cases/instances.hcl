@@ -2,27 +2,28 @@
 resource "terraform_data" "this" {
   for_each = { a = { size = 1 }, b = {} }
   input    = each.value.size
-#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is empty
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is empty in some instances
 }
 
 variable "pools" { default = { a = { disk = { size = 1 } }, b = { disk = null } } }
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = each.value.disk.size
-#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: `each.value.disk` is null
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: `each.value.disk` is null in some instances
 }
 
-variable "zones" { default = ["a", "b"] }
+variable "racks" { default = ["a", "b"] }
 resource "terraform_data" "this" {
   count = 3
-  input = var.zones[count.index]
+  input = var.racks[count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With its default, `var.racks` has no `[count.index]` in some instances
 }
 
 resource "terraform_data" "port" { for_each = { http = 80 } }
 resource "terraform_data" "this" {
   for_each = toset(["http", "tls"])
   input    = terraform_data.port[each.key].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no `[each.key]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no `[each.key]` in some instances
 }
 
 resource "aws_security_group" "this" {
@@ -30,8 +31,15 @@ resource "aws_security_group" "this" {
   dynamic "ingress" {
     for_each = each.value
     content { from_port = ingress.value.from }
-#>                        ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `ingress.value` has no `from`
+#>                        ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `ingress.value` has no `from` in some instances
   }
+}
+
+resource "terraform_data" "port" { for_each = { eu_http = 80 } }
+resource "terraform_data" "this" {
+  for_each = { a = { region = "eu", protocol = "tls" } }
+  input    = terraform_data.port["${each.value.region}_${each.value.protocol}"].id
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no such key
 }
 
 ### The instance that would fail doesn't get there
@@ -59,8 +67,8 @@ resource "terraform_data" "this" {
 }
 
 ### The list is a placeholder
-variable "zones" { default = [] }
+variable "racks" { default = [] }
 resource "terraform_data" "this" {
   count = 3
-  input = var.zones[count.index]
+  input = var.racks[count.index]
 }

@@ -52,3 +52,76 @@ module "unused" {
 #- alarms/alarm/main.tf
 variable "topic" {}
 resource "terraform_data" "alarm" { count = var.topic != "" ? 1 : 0 }
+
+### A literal argument lacks an attribute
+module "site" {
+  source = "./site"
+  parts  = { shop = { route = "/*" }, mailer = { copies = 1 } } # reported
+}
+#- site/main.tf
+variable "parts" { default = {} }
+output "routes" { value = values(var.parts)[*].route }
+
+### A switch that's turned on needs another argument
+module "net" {
+  source       = "./net"
+  with_gateway = true # reported
+}
+#- net/main.tf
+variable "ranges" { default = [] }
+variable "with_gateway" { default = false }
+resource "terraform_data" "subnet" { count = length(var.ranges) }
+resource "terraform_data" "gateway" {
+  count = var.with_gateway ? 1 : 0
+  input = element(terraform_data.subnet[*].id, count.index)
+}
+
+### A null replaces the default
+locals { zone = { name = "plain" } }
+module "zone" {
+  source   = "./zone"
+  features = try(local.zone.features, null) # reported
+}
+#- zone/main.tf
+variable "features" {
+  type    = map(bool)
+  default = {}
+}
+output "names" { value = [for name, on in var.features : name if on] }
+
+### An argument omits an optional map, which is null and not absent
+module "cluster" {
+  source  = "./cluster"
+  members = { reader = { role = "reader" } } # reported
+}
+#- cluster/main.tf
+variable "members" { type = map(object({ role = string, grants = optional(map(string)) })) }
+locals { everyone = merge({}, var.members) }
+output "grants" { value = [for member in local.everyone : [for grant in try(member.grants, {}) : grant]] }
+
+### An argument gives two elements the same key
+module "cloud" {
+  source = "./cloud"
+  hosts  = [{ role = "web" }, { role = "web" }] # reported
+}
+#- cloud/main.tf
+variable "hosts" {}
+output "by_role" { value = { for host in var.hosts : host.role => host } }
+
+### A call doesn't replace a placeholder
+module "net" {
+  source = "./net" # reported
+}
+#- net/main.tf
+variable "zones" { default = [] }
+output "first" { value = element(var.zones, 0) }
+
+### One instance of a call has a wrong argument
+module "net" {
+  source   = "./net"
+  for_each = { eu = ["a"], us = [] }
+  zones    = each.value # reported
+}
+#- net/main.tf
+variable "zones" { type = list(string) }
+output "first" { value = var.zones[0] }

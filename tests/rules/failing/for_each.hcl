@@ -56,3 +56,19 @@ resource "terraform_data" "alarm" {
   for_each = { for web in terraform_data.web : web.id => web } # reported
   input    = each.key
 }
+
+### An optional attribute is null in one instance
+variable "scanners" { type = map(object({ table = optional(object({ wanted = bool })) })) }
+resource "terraform_data" "scanner" {
+  for_each = var.scanners
+  input    = each.value.table.wanted ? "table" : "files" # reported
+}
+#- terraform.tfvars
+scanners = { files = {}, orders = { table = { wanted = true } } }
+
+### The list is too short for the last instance
+variable "zones" { default = ["a", "b"] }
+resource "terraform_data" "subnet" {
+  count = 3
+  input = var.zones[count.index] # reported
+}

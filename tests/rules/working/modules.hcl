@@ -592,3 +592,31 @@ output "steady" {
 output "ids" {
   value = { for pool in var.pools : pool.name => pool.spot ? terraform_data.spot[index(local.spot[*].name, pool.name)].id : terraform_data.steady[pool.name].id }
 }
+
+### Each instance of a call has what its own switch needs
+module "net" {
+  source   = "./net"
+  for_each = { eu = ["a"], us = [] }
+  zones    = each.value
+  pinned   = each.key == "eu"
+}
+#- net/main.tf
+variable "pinned" { default = false }
+variable "zones" { default = [] }
+resource "terraform_data" "subnet" {
+  count = length(var.zones)
+  input = var.zones[count.index]
+}
+output "first" { value = var.pinned ? terraform_data.subnet[0].id : "" }
+
+### A null doesn't replace the default of a variable that isn't nullable
+module "zone" {
+  source   = "./zone"
+  features = null
+}
+#- zone/main.tf
+variable "features" {
+  default  = {}
+  nullable = false
+}
+output "names" { value = keys(var.features) }
