@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
@@ -22,7 +21,6 @@ from splat_ls.value.guard import GuardKind
 from splat_ls.value.value import Tristate
 
 _EVALUATED_BLOCKS: Final = frozenset({"check", "data", "ephemeral", "locals", "module", "output", "resource"})
-_PLAIN_VARIABLE: Final = re.compile(r"\s*(var\.[\w-]+)\s*")
 
 
 class Evidence(Enum):
@@ -151,7 +149,8 @@ def _may_depend_on_arguments(module: Module, placed: PlacedAttribute) -> bool:
     attribute = placed.attribute
     if "." not in attribute.text:
         return False
-    plain = _PLAIN_VARIABLE.fullmatch(attribute.text, attribute.value_start)
-    if plain is None or repetition_of(placed) or attribute.name == "for_each":
+    code = attribute.text[attribute.value_start :].strip()
+    is_variable = code.startswith("var.") and code in module.addresses
+    if not is_variable or repetition_of(placed) or attribute.name == "for_each":
         return True
-    return not module.value(plain[1]).type.is_exact
+    return not module.value(code).type.is_exact
