@@ -1,4 +1,4 @@
-# Publishes a tag such as v0.2.0 to PyPI, both marketplaces for VS Code extensions, and GitHub's registry.
+# Publishes a tag such as v0.3.0 to PyPI, both marketplaces for VS Code extensions, and GitHub's registry.
 name: Release
 on:
   push: { tags: ["v*"] }
