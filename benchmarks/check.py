@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from statistics import median
@@ -12,6 +11,8 @@ from benchmarks import inputs
 from benchmarks.process import SPLAT_LS, Run, run
 
 _RUNS = 3
+# tflint skips the rest of a folder when it fails there, so beyond this share of folders its time says little.
+_MAX_FAILED_SHARE = 0.25
 _GROWTH = (
     ("Lines in one file", inputs.one_file, 100_000),
     (f"Lines in modules of {inputs.MODULE_LINES:,}", inputs.many_modules, 1_100_000),
@@ -21,6 +22,7 @@ _GROWTH = (
 
 
 def repositories(folders: Sequence[Path], other_version: Path | None) -> Iterator[Sequence[str]]:
+    """Measures CPU time, which depends less than wall time on the number of cores and on other programs."""
     programs: dict[str, Sequence[str]] = {"`splat-ls check`": SPLAT_LS}
     if other_version:
         programs["Other version"] = ["env", "-u", "PYTHONPATH", str(other_version.absolute())]  # See `install`.
@@ -32,14 +34,10 @@ def repositories(folders: Sequence[Path], other_version: Path | None) -> Iterato
         for _ in range(_RUNS):
             for name, program in programs.items():
                 # The status is 2 if the repository has a file that doesn't parse.
-                seconds[name].append(run([*program, "check", "--exit-zero"], folder, statuses=(0, 2)).seconds)
+                seconds[name].append(run([*program, "check", "--exit-zero"], folder, statuses=(0, 2)).cpu_seconds)
         medians = [f"{median(times):.1f} s" for times in seconds.values()]
-
-        # The repository's own settings may need plugins that aren't installed.
-        tflint = run(["tflint", "--recursive", f"--config={os.devnull}"], folder, statuses=(0, 1, 2))
-        failed = len(re.findall(r"Failed to run in ", tflint.output))
         modules = len({path.parent for path in files})
-        yield folder.resolve().name, f"{lines:,}", *medians, f"{tflint.seconds:.1f} s", f"{failed} of {modules}"
+        yield folder.resolve().name, f"{lines:,}", *medians, *_time_tflint(folder, modules)
 
 
 def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
@@ -53,6 +51,16 @@ def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
             runs.append(run([*SPLAT_LS, "check", "--jobs", "1"], root, statuses=(1,)))  # Each input has findings.
         tenth, whole = runs
         yield name, f"{size:,}", _cost(tenth), _cost(whole), f"{whole.cpu_seconds / tenth.cpu_seconds:.1f}x"
+
+
+def _time_tflint(folder: Path, modules: int) -> tuple[str, str]:
+    """Returns the cells for tflint's CPU time and for the folders where it fails."""
+    # The repository's own settings may need plugins that aren't installed.
+    tflint = run(["tflint", "--recursive", f"--config={os.devnull}"], folder, statuses=(0, 1, 2))
+    failed = tflint.output.count("Failed to run in ")
+    is_comparable = failed <= _MAX_FAILED_SHARE * modules
+    time = f"{tflint.cpu_seconds:.1f} s" if is_comparable else "Not comparable"
+    return time, f"{failed} of {modules}"
 
 
 def _cost(check: Run) -> str:
