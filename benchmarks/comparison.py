@@ -37,7 +37,7 @@ def compare(folder: Path, limit: int | None) -> Iterator[Sequence[str]]:
         name: [_prepare(folder / name / str(number), text) for number, text in enumerate(texts[:limit])]
         for name, texts in (("Test suite", _test_suite_modules()), ("Type errors", _type_errors()))
     }
-    yield "Tool", "Version", *groups, "Median time per module"
+    yield "Tool", "Version", *groups, "Median CPU time per module"
     for name, program, arguments, reported in _TOOLS:
         if not shutil.which(program[0]):
             continue
@@ -47,7 +47,7 @@ def compare(folder: Path, limit: int | None) -> Iterator[Sequence[str]]:
         for modules in groups.values():
             results = [run([*program, *arguments], module, statuses=(0, reported)) for module in modules]
             scores.append(f"{sum(result.status == reported for result in results)} of {len(modules)}")
-            seconds += [result.seconds for result in results]
+            seconds += [result.cpu_seconds for result in results]
         yield f"`{name}`", version, *scores, f"{median(seconds):.2f} s"
 
 

@@ -1,4 +1,4 @@
-"""Runs programs and measures their time and memory."""
+"""Runs programs and measures their CPU time and memory."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import tempfile
 from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from time import perf_counter
 
 ROOT = Path(__file__).parents[1]
 SPLAT_LS = (sys.executable, "-m", "splat_ls")
@@ -19,7 +18,6 @@ SPLAT_LS = (sys.executable, "-m", "splat_ls")
 class Run:
     status: int
     output: str
-    seconds: float
     cpu_seconds: float
     peak_megabytes: float
 
@@ -28,16 +26,14 @@ def run(command: Sequence[str], folder: Path, statuses: Container[int] = (0,)) -
     """Runs a program. Any exit status but the given ones ends the benchmark."""
     environment = {**os.environ, "CHECKPOINT_DISABLE": "1", "TFLINT_DISABLE_VERSION_CHECK": "1"}
     with tempfile.TemporaryFile() as log:
-        start = perf_counter()
         with subprocess.Popen(command, cwd=folder, env=environment, stdout=log, stderr=log) as process:
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
-        seconds = perf_counter() - start
         log.seek(0)
         output = log.read().decode()
     if process.returncode not in statuses or "Traceback (most recent call last)" in output:
         sys.exit(f"`{' '.join(command)}` exited with {process.returncode} in {folder}:\n{output[-2000:]}")
-    return Run(process.returncode, output, seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+    return Run(process.returncode, output, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
 def install(folder: Path) -> None:
