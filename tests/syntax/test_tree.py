@@ -123,3 +123,8 @@ def test_typing_in_a_long_value_does_not_keep_every_version() -> None:
 def test_a_comment_in_a_header_is_no_label():
     (section,) = Tree.of('resource /* "old" */ "a" /* b */ c "" {}').sections
     assert section.block.labels == ("a", "c", "")
+
+
+def test_a_bare_label_needs_no_space_after_a_quoted_one():
+    (section,) = Tree.of('resource "a"b {}').sections
+    assert section.block.labels == ("a", "b")
