@@ -58,9 +58,8 @@ def failure_source(site: ErrorSite, attribute: AttributeContext) -> Source:
         return Source.WRITTEN  # A wrong type stays wrong, whichever switch leads there.
     # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
     weakest = Source.BLANK if is_switched_off(site) else Source.OFF
-    if _fails_without(weaker_variables(module, variables, weakest), site, module):
-        return Source.OFF
-    return Source.PLACEHOLDER
+    off = _recurrence_without(weaker_variables(module, variables, weakest), site, module)
+    return Source.OFF if off and off.is_certain else Source.PLACEHOLDER
 
 
 def is_text_for_number(site: ErrorSite) -> bool:
@@ -89,9 +88,15 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
 
     None if every caller sets one of them anyway: an empty list or map, or one of several unset alternatives.
     """
+
+    def still_fails(ignored: set[str]) -> bool:
+        failure = _recurrence_without(ignored, site, module)
+        # The variables that only decide the instances around a wrong type aren't its cause.
+        return failure is not None and (failure.is_certain or failure.kind.is_about_type)
+
     variables = sorted(module.variables_read(site.attribute.placed))
     placeholders = {variable for variable in variables if source_of(module, variable) is Source.PLACEHOLDER}
-    if not _fails_without(placeholders, site, module):
+    if not still_fails(placeholders):
         return None  # `x[0].id` with `count = length(var.zones)` and `default = []`.
 
     # Few variables matter, so the others are ruled out in groups.
@@ -99,7 +104,7 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
     groups = [variables]
     while groups:
         group = groups.pop()
-        if _fails_without(irrelevant.union(group), site, module):
+        if still_fails(irrelevant.union(group)):
             irrelevant = irrelevant.union(group)
         elif half := len(group) // 2:
             groups += [group[half:], group[:half]]
@@ -109,12 +114,6 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str] | None:
     if len(unset) > 1 and _is_choice(site.failure):
         return None
     return needed
-
-
-def _fails_without(variables: set[str], site: ErrorSite, module: Module) -> bool:
-    """Returns whether a failure is still certain without the defaults of some variables."""
-    failure = _recurrence_without(variables, site, module)
-    return failure is not None and failure.is_certain
 
 
 def _recurrence_without(variables: set[str], site: ErrorSite, module: Module) -> Failure | None:

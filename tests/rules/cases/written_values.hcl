@@ -98,3 +98,14 @@ variable "groups" { default = ["a"] }
 resource "aws_instance" "this" { security_groups = [var.groups] }
 #>                                                 ^^^^^^^^^^^^ warning bracketed-splat: With the default of `var.groups`, the brackets create a list of lists
 #> manual: Use `var.groups` (without the brackets)
+
+### A variable that only decides the instances isn't named
+variable "copies" { default = 2 }
+variable "users" { default = ["a"] }
+resource "terraform_data" "this" {
+  count = var.copies
+  input = "for ${var.users}"
+#>               ^^^^^^^^^ warning type-mismatch: With the default of `var.users`, can't insert a list into a string
+#> manual: Use `join(", ", var.users)`
+#> guess: Use `jsonencode(var.users)` (as JSON)
+}
