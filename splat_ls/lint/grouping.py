@@ -59,7 +59,7 @@ def _rank(use: Placed) -> tuple[bool, ...]:
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
     """Returns a fix that also makes the edits of others. It's only applied unseen if it repairs all uses that way."""
     whole = replace(fix, edits=compatible([fix, *others]))
-    is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
-    if is_automatic and not all(other and other.applicability is fix.applicability for other in others):
+    are_alike = all(other and other.applicability is fix.applicability for other in others)
+    if fix.applicability.is_automatic and not are_alike:
         return replace(whole, applicability=Applicability.MANUAL)
     return whole
