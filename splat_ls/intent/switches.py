@@ -9,6 +9,8 @@ from typing import Final
 from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.definitions import Iteration
+from splat_ls.semantic.optional_collections import OptionalCollection, optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, whole_block
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
@@ -24,6 +26,7 @@ from splat_ls.syntax.nodes import (
     Tuple,
     Unary,
     Variable,
+    literal_text,
     unwrap,
 )
 
@@ -44,6 +47,15 @@ def has_at_most_one(splat: Splat) -> bool:
         return True
     block = whole_block(splat.context, splat.site.source)
     return block is not None and is_switch(splat.context.module, block)
+
+
+def is_switch_iteration(iteration: Iteration) -> bool:
+    """Returns whether an iteration is over `on ? [1] : []`, which only turns a block on."""
+    source = iteration.source.unwrapped
+    match optional_collection(source.module, source.node):
+        case OptionalCollection(collection=Tuple(items=(item,))):
+            return isinstance(item, Number | Keyword) or literal_text(item) is not None
+    return False
 
 
 def is_on(context: Context, block: Declaration) -> bool:
