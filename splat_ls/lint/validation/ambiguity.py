@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import error_sites
-from splat_ls.diagnose.type_errors import is_declared
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
@@ -25,17 +23,15 @@ from splat_ls.syntax.nodes import (
     mentions,
 )
 from splat_ls.text.plurals import is_plural
-from splat_ls.value.type import MAPS, SEQUENCES, Kind
+from splat_ls.value.type import MAPS, SEQUENCES
 
 
 def has_other_reading(before: Context, after: Context) -> bool:
     """Returns whether the replaced node could mean something else than its replacement."""
     return (
-        _overrides_default(before)
-        or _passes_list_for_one_value(before, after)
+        _passes_list_for_one_value(before, after)
         or _may_lack_key(before, after)
         or _takes_key_of_outer_loop(before, after)
-        or _relies_on_unknown_key(before)
         or _indexes_unknown_type(after)
         or _passes_unknown_as_list(before, after)
     )
@@ -46,14 +42,6 @@ def guesses_shape(before: Context, after: Context) -> bool:
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
     return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
-
-
-def _overrides_default(before: Context) -> bool:
-    """Returns whether a fix renames the `size` of `try(each.value.size, 10)`, which a literal may just leave out."""
-    for site in error_sites(before.attribute):
-        if site.is_typo and site.failure.guard.is_caught and site.context.contains(before):
-            return not is_declared(before.module, site.failure.actual)
-    return False
 
 
 def _passes_list_for_one_value(before: Context, after: Context) -> bool:
@@ -118,15 +106,6 @@ def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
         return False
     names = [name for loop in after.enclosing_loops[:-1] for name in loop.names]
     return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)
-
-
-def _relies_on_unknown_key(before: Context) -> bool:
-    """Returns whether a fix for `maps.name` only passes because the type of a map doesn't tell its keys."""
-    for site in error_sites(before.attribute):
-        actual = site.failure.actual
-        if site.name and site.context.node is before.node and actual.is_sequence and actual.each.type.kind is Kind.MAP:
-            return site.name not in (actual.each.names or ())
-    return False
 
 
 def _indexes_unknown_type(after: Context) -> bool:

@@ -14,11 +14,11 @@ from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers, readers_in_child
 from splat_ls.semantic.references import block_reference, whole_block
 from splat_ls.syntax.nodes import (
+    AttributeStep,
     Call,
     Conditional,
     Expression,
     For,
-    IndexStep,
     ObjectItem,
     TemplateIf,
     Traversal,
@@ -31,10 +31,9 @@ from splat_ls.value.value import Tristate, Value
 
 
 def has_side_effects(before: Context, after: Context) -> bool:
-    """Returns whether a fix changes the outcome of a test, or a value that other code relies on."""
+    """Returns whether a fix changes a value that other code relies on."""
     return (
-        _flips_can(before)
-        or _conflicts_with_fallback(before, after)
+        _conflicts_with_fallback(before, after)
         or (changes_shape(before, after) and _has_unchecked_reader(before))
         or _passes_nothing_to_resource(before, after)
         or _reorders(before, after)
@@ -61,16 +60,26 @@ def _decides_instances(context: Context) -> bool:
     return False
 
 
-def may_change_condition(before: Context) -> bool:
-    """Returns whether a node goes into a condition that works today: `try(host.nmae, "") == "" ? a : b`."""
+def may_change_outcome(before: Context) -> bool:
+    """Returns whether a node works today, but gives a fallback or goes into a condition.
+
+    Nobody can follow a value everywhere. Whatever is deployed may rely on the `true` of `try(host.enabeld, true)`.
+    """
+    if _has_fallback(before):
+        return True
     if not _works_today(before):
         return False
-    for use in final_uses(before, passes_on=lambda use: not _is_condition(use)):
-        if _is_condition(use):
-            return True
-        if before.enclosing_try and use.placed.blocks[0].type in ("module", "output"):
-            return True  # Another module may test the fallback of `on = try(host.enabeld, true)`.
-    return False
+    return any(map(_is_condition, final_uses(before, passes_on=lambda use: not _is_condition(use))))
+
+
+def _has_fallback(context: Context) -> bool:
+    reference = block_reference(context)
+    if reference and reference.is_validated:
+        has_key = not isinstance(reference.key, AttributeStep)
+        takes_key = reference.block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
+        if has_key != takes_key:
+            return False  # The engine refuses `try(x.id, "")` if `x` has `count`.
+    return context.enclosing_try is not None
 
 
 def _works_today(context: Context) -> bool:
@@ -95,14 +104,6 @@ def _has_keys(for_each: Context) -> bool:
     if value.type.kind is Kind.SET:
         return value.each.type.kind in (Kind.STRING, Kind.UNKNOWN)
     return not value.is_sequence and not value.error
-
-
-def _flips_can(context: Context) -> bool:
-    """Returns whether a fix turns a `can` from false to true, and so runs other code."""
-    reference = block_reference(context)
-    if reference and isinstance(reference.key, IndexStep):
-        return False  # `can(x[0])` tests for an instance, and still does with the right key.
-    return any(isinstance(parent, Call) and parent.name == "can" for parent in context.parents)
 
 
 def _conflicts_with_fallback(before: Context, after: Context) -> bool:
@@ -140,16 +141,12 @@ def _has_unchecked_reader(context: Context) -> bool:
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
     if is_member and any(use.is_for_each for use in uses):
         return True  # If the elements of `{ a = { ip = x[*].ip }, b = … }` differ in type, no use of them fails.
-    if context.enclosing_try and context.consuming_function != "try" and not all(use.enclosing_try for use in uses):
-        return True  # `try({ name = var.hosts.name }, { name = "none" })`
     if any(is_opaque(use) for use in uses):
         return True  # `jsonencode(x.id)`
     # Callers can only rely on an output that works today.
-    outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
-    if context.enclosing_try:
-        return bool(outputs)  # It gives the fallback: `try(x.id, [])`.
     if context.attribute.by_default.inference.failures:
         return False
+    outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
     return any(not failures_at(output) for output in outputs)
 
 

@@ -14,13 +14,14 @@ from tests.rules.support import files_of, findings_of
 
 MODULE = """
 variable "zones" { type = set(string) }
-variable "tags" { type = map(string) }
 variable "hosts" { type = list(object({ name = string })) }
 variable "users" { type = map(object({ mail = string })) }
 module "web" {
   source = "./web"
   count  = 2
 }
+resource "terraform_data" "disk" { count = 1 }
+resource "terraform_data" "net" {}
 locals { result = VALUE }
 #- web/main.tf
 output "id" { value = "a" }
@@ -37,44 +38,26 @@ def automatic_fixes(value):
     "value",
     [
         'try(var.zones[0], "none")',
-        'try(var.zones.0, "none")',
-        'try(var.hosts.name, "none")',
-        'try(module.web.id, "none")',
-        'try(upper(var.hosts[*].name), "none")',
-        'try(format("%s", var.hosts[*].name), "none")',
-        'try(var.users[*].mail, "none")',
-        'try(sensitive(var.hosts.name), "none")',
-        'try(coalesce(var.hosts.name), "none")',
-        'try({ name = var.hosts.name }, { name = "none" })',
-        'try([{ name = var.hosts.name }], [{ name = "none" }, { name = "other" }])',
-        'try([var.hosts.name, 1], ["none", 1])',
-        'try([var.hosts.name, "last"], ["none"])',
-        'try([var.hosts.name, "last"], keys(var.tags))',
-        'try([for zone in var.zones : var.hosts.name], ["none"])',
-        "try({ name = var.hosts.name }, var.tags)",
-        'try(try(sensitive(var.hosts.name), null), "none")',
-        "can(var.hosts.name)",
+        "try(module.web.id, [])",
+        'try({ a = [var.hosts[0].nmae] }, { a = "none" })',
+        'lookup(var.hosts[0], "nmae", "none")',
         "can(var.users[*].mail)",
-        'can("a${var.hosts[*].name}")',
         "[" + "1, " * 30 + 'try(module.web.id, "none"), 2]',
     ],
 )
-def test_left_to_the_author(value):
+def test_a_fallback_that_wins_is_left_to_the_author(value):
     assert automatic_fixes(value) == []
 
 
 @pytest.mark.parametrize(
     ("value", "replacement"),
     [
-        ("try(var.zones[0], null)", "one(var.zones)"),
-        ("try(module.web.id, [])", "module.web[*].id"),
-        ('try(join(",", module.web.id), "none")', "module.web[*].id"),
-        ('try({ a = [var.hosts[0].nmae] }, { a = "none" })', "var.hosts[0].name"),
-        ("try(var.users[*].mail, [])", "values(var.users)[*].mail"),
-        ('try(var.hosts[*].name[0], "none")', "var.hosts[0].name"),
+        ('join(",", module.web.id)', "module.web[*].id"),
+        ('try(terraform_data.disk.id, "none")', "terraform_data.disk[0].id"),
+        ('try(terraform_data.net[0].id, "none")', "terraform_data.net.id"),
     ],
 )
-def test_applied(value, replacement):
+def test_code_that_fails_is_fixed(value, replacement):
     assert automatic_fixes(value) == [replacement]
 
 
@@ -96,7 +79,7 @@ def test_instances_that_may_exist_keep_their_keys(block, for_each, remark):
     code = f'{block}\nresource "terraform_data" "a" {{ for_each = {for_each} }}\n'
     ((_, finding),) = findings_of(files_of(code + MODULE.replace("VALUE", "1")))
     assert finding.fixes[0].remark == remark
-    assert (finding.best_fix is None) is bool(remark)
+    assert (finding.best_fix is None) is ("try" in block + for_each)
 
 
 def test_an_output_that_works_keeps_its_shape():

@@ -5,30 +5,30 @@ locals { a = can(terraform_data.named[0]) }
 
 locals { a = try(terraform_data.site[*].id, var.any) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.site)[*].id`
+#> update: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 output "a" { value = try(terraform_data.three.id, []) }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> manual: Use `terraform_data.three[*].id`
+#> update: Use `terraform_data.three[*].id`
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
 locals { a = can(terraform_data.one.id) }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
-#> manual: Use `terraform_data.one[0].id`
-#> manual: Use `one(terraform_data.one[*].id)`
+#> unsafe: Use `terraform_data.one[0].id`
+#> unsafe: Use `one(terraform_data.one[*].id)`
 #> manual: Use `terraform_data.one[*].id`
 
 locals { a = try(terraform_data.site[*], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
-#> manual: Use `terraform_data.one[0].input`
-#> manual: Use `one(terraform_data.one[*].input)`
+#> unsafe: Use `terraform_data.one[0].input`
+#> unsafe: Use `one(terraform_data.one[*].input)`
 #> manual: Use `terraform_data.one[*].input`
 
 locals { a = try(var.hosts.name, {}) }
@@ -382,7 +382,7 @@ locals {
   disk = { size = 1 }
   a    = [try(local.disk.sise, 10), var.host.nmae]
 #>            ^^^^^^^^^^^^^^^ warning unknown-attribute: `local.disk` has no `sise` (the fallback always wins)
-#> manual: Use `local.disk.size`
+#> update: Use `local.disk.size`
 #>                                  ^^^^^^^^^^^^^ error unknown-attribute: `var.host` has no `nmae`
 #> unsafe: Use `var.host.name`
 }
@@ -602,11 +602,17 @@ resource "aws_instance" "this" {
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 }
 
-### An output that gets its fallback works today
-output "a" { value = try(terraform_data.three.id, []) }
-#>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> manual: Use `terraform_data.three[*].id`
-#> guess: Use `terraform_data.three[0].id` (only the first)
+### A fallback that wins today may reach a condition in ways that validation doesn't follow
+resource "terraform_data" "this" {
+  for_each = { for host in var.hosts : host.name => { port = try(host.prot, 80) } }
+#>                                                               ^^^^^^^^^ warning unknown-attribute: The elements have no `prot` (the fallback always wins)
+#> update: Use `host.port`
+  input    = each.value.port == 80 ? "http" : "https"
+}
+
+output "a" { value = lookup(var.host, "prot", 80) }
+#>                                    ^^^^^^ warning unknown-attribute: `var.host` has no `prot` (the default always wins)
+#> manual: Use `"port"`
 
 ### `length` counts the teams, even inside the operand that fails
 locals {

@@ -173,8 +173,8 @@ locals { a = "id-${terraform_data.maybe[*].id}" }
 
 locals { a = try(upper(terraform_data.maybe[*].id), "") }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> update: Use `terraform_data.maybe[0].id`
+#> update: Use `one(terraform_data.maybe[*].id)`
 #> manual: Use `[for o in terraform_data.maybe : upper(o.id)]`
 
 ### All instances

@@ -47,18 +47,18 @@ locals { a = [for user in [{ uid = 1, zone_a = "a" }] : [try(user.gid, 100), try
 
 locals { a = [for user in [{ uid = 1 }] : try(user.udi, 100)] }
 #>                                            ^^^^^^^^ warning unknown-attribute: The elements have no `udi` (the fallback always wins)
-#> manual: Use `user.uid`
+#> update: Use `user.uid`
 
 locals { a = [for host in var.hosts : try(host.nmae, "")] }
 #>                                        ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae` (the fallback always wins)
-#> unsafe: Use `host.name`
+#> update: Use `host.name`
 
 variable "users" { type = list(object({ uid = number, vpc_id = string })) }
 locals { a = [for user in var.users : [try(user.gid, 100), lookup(user, "vpc_if", "")]] }
 #>                                         ^^^^^^^^ warning unknown-attribute: The elements have no `gid` (the fallback always wins)
 #> manual: Use `user.uid`
 #>                                                                      ^^^^^^^^ warning unknown-attribute: `user` has no `vpc_if` (the default always wins)
-#> unsafe: Use `"vpc_id"`
+#> manual: Use `"vpc_id"`
 
 ### In a short word, another letter may be meant
 locals {
