@@ -13,7 +13,7 @@ from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, parameter_for, readers_in_child
+from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, key_steps, parameter_for, readers_in_child
 from splat_ls.semantic.references import exact_address, indexed_list
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.from_for import steps_from
@@ -133,7 +133,7 @@ def is_used_as_number(use: Context) -> bool:
             return isinstance(left, Number) or isinstance(right, Number)
         case Binary():
             return True
-        case Call(name="tonumber"):
+        case Call(name="tonumber" | "parseint"):
             return True
         case Call(name="format", arguments=arguments):
             return formats_number(use.value(arguments[0]), arguments.index(use.outer.node))  # `format("web-%02d", n)`
@@ -143,6 +143,11 @@ def is_used_as_number(use: Context) -> bool:
             collection, _ = indexed
             return use.by_default.value(collection).is_sequence  # `var.zones[n]`
     return False
+
+
+def numeric_key_uses(for_each: Context) -> list[Context]:
+    """Returns each `each.key` that the block of a `for_each` uses as a number."""
+    return [step.parent for step in key_steps(for_each) if is_used_as_number(step.parent)]
 
 
 def shows_order(context: Context) -> bool:
