@@ -186,6 +186,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
   provisioner "local-exec" { command = "echo ${each.key}" }
   provisioner "local-exec" {
     when    = create
@@ -235,4 +236,50 @@ resource "terraform_data" "this" {
 #>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #> unsafe: Use `toset(var.names)`
   input    = format("%s-%02d", each.key, var.size)
+}
+
+### In a list of numbers, a key that's used as a number is the element
+resource "terraform_data" "this" {
+  for_each = ["80", "443"]
+#>           ^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(["80", "443"])`
+  input    = tonumber(each.key)
+}
+
+resource "terraform_data" "this" {
+  for_each = var.ports
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.ports : i => o }`
+  input    = format("port-%d", each.key)
+}
+
+resource "terraform_data" "this" {
+  for_each = var.ports
+#>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.ports : i => o }`
+  input    = var.names[each.key]
+}
+
+### A key of two attributes takes those that tell the elements apart
+locals {
+  rows = flatten([for h in var.hosts : [for t in var.teams : { ip = h.nics[0].ip, host = h.name, team = t.name }]])
+}
+resource "terraform_data" "this" { for_each = local.rows }
+#>                                            ^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in local.rows : "${o.host}/${o.team}" => o }`
+#> guess: Use `{ for o in local.rows : o.host => o }` (if it's unique)
+#> guess: Use `{ for o in local.rows : o.ip => o }` (if it's unique)
+#> guess: Use `{ for o in local.rows : o.team => o }` (if it's unique)
+
+### A condition can read `each.value`
+resource "terraform_data" "this" {
+  for_each = toset(terraform_data.three[*].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
+  lifecycle {
+    precondition {
+      condition     = each.key != ""
+      error_message = "The ID is empty."
+    }
+  }
 }
