@@ -131,3 +131,28 @@ def test_a_null_is_reported_at_the_first_use_whose_rule_is_on():
 def test_no_fix_replaces_that_of_a_rule_that_is_off(value, off, left):
     found = findings(value, off)
     assert [(finding.code, finding.menu) for finding in found] == [(code, ()) for code in left]
+
+
+@pytest.mark.parametrize(
+    ("value", "advice"),
+    [
+        ("var.hosts[*].nmae", "use `var.hosts[*].name`"),
+        ("terraform_data.single[0].id", "use `terraform_data.single.id`"),
+        ("upper(local.names)", "use `[for o in local.names : upper(o)]` for the whole call"),
+        ("local.names + local.ids", "use `concat(local.names, local.ids)` for the whole expression"),
+        ("[terraform_data.three.id]", "use `terraform_data.three[*].id` without the brackets"),
+        ('var.any ? terraform_data.off[*].id : "a"', "instead of `terraform_data.off[*].id`"),
+    ],
+)
+def test_message_says_where_the_fix_edits(value, advice):
+    (finding,) = findings(value)
+    assert finding.full_message.endswith(advice)
+
+
+def test_message_names_the_fix_in_another_file():
+    files = {
+        "main.tf": 'output "a" { value = local.settings.name }\n',
+        "locals.tf": 'locals { settings = fileexists("a.json") ? jsondecode(file("a.json")) : [] }\n',
+    }
+    ((_, finding),) = findings_of(files)
+    assert finding.full_message.endswith("use `{}` in `local.settings`")

@@ -187,7 +187,7 @@ locals { a = aws_vpc.site[*].added_next_year }
 
 locals { a = [upper(var.names), upper(terraform_data.three.id)] }
 #>                  ^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in var.names : upper(o)]`
+#> manual: Use `[for o in var.names : upper(o)]` for the whole call
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
@@ -201,7 +201,7 @@ output "a" { value = upper(terraform_data.this.input) }
 
 locals { a = element(upper(terraform_data.three[*].id), 0) }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in terraform_data.three : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.three : upper(o.id)]` for the whole call
 
 output "a" { value = length(terraform_data.sorted[*]) == 1 }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
@@ -234,7 +234,7 @@ locals {
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
-#> manual: Use `[for o in local.id : upper(o)]`
+#> manual: Use `[for o in local.id : upper(o)]` for the whole call
   size  = length(local.id)
 }
 
@@ -352,7 +352,7 @@ locals {
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
-#> manual: Use `[for o in local.id : upper(o)]`
+#> manual: Use `[for o in local.id : upper(o)]` for the whole call
 }
 resource "terraform_data" "this" { input = local.id }
 
@@ -361,7 +361,7 @@ resource "aws_instance" "this" {
   for_each        = var.tags
   security_groups = [terraform_data.site.id]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> manual: Use `values(terraform_data.site)[*].id` (without the brackets)
+#> manual: Use `values(terraform_data.site)[*].id` without the brackets
 #> guess: Use `terraform_data.site[each.key].id` (if the keys match)
 }
 
@@ -484,7 +484,7 @@ resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `flatten(…eams : [length(terraform_data.site)]])` instead of `…teams : [length(terraform_data.site)]]`
-#> manual: Use `[for o in element([for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]`
+#> manual: Use `[for o in …for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]` for the whole call
 
 ### `length` would count something else after `flatten`
 locals {

@@ -72,7 +72,7 @@ resource "aws_instance" "this" {
   security_groups = [terraform_data.three[*].id]
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `terraform_data.three[*].id` (without the brackets)
-#> alternative: Use `terraform_data.three[count.index].id`
+#> alternative: Use `terraform_data.three[count.index].id` instead of `terraform_data.three[*].id`
 }
 
 ### `try` passes the nested list on
@@ -99,7 +99,7 @@ resource "aws_instance" "this" {
   security_groups = [var.hosts[*].name]
 #>                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `var.hosts[*].name` (without the brackets)
-#> alternative: Use `var.hosts[count.index].name`
+#> alternative: Use `var.hosts[count.index].name` instead of `var.hosts[*].name`
 }
 
 ### No item has a star in the place of an index
@@ -118,6 +118,6 @@ output "a" {
   type  = list(string)
   value = local.nested
 #>        ^^^^^^^^^^^^ warning bracketed-splat: The brackets in `local.nested` create a list of lists
-#> unsafe: Use `var.names` in `local.nested`
+#> unsafe: Use `var.names` in `local.nested` (without the brackets)
 #> manual: Use `flatten(local.nested)`
 }

@@ -67,14 +67,14 @@ resource "terraform_data" "few" { count = local.n }
 locals { a = upper(terraform_data.few[*].id) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `terraform_data.few[0].id`
-#> manual: Use `[for o in terraform_data.few : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.few : upper(o.id)]` for the whole call
 
 locals { pool = local.pool.inner }
 resource "terraform_data" "this" {
   count = length(local.pool.hosts)
   input = upper(var.hosts[*].name)
 #>              ^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in var.hosts : upper(o.name)]`
+#> manual: Use `[for o in var.hosts : upper(o.name)]` for the whole call
 }
 
 locals {

@@ -285,7 +285,7 @@ resource "terraform_data" "this" { count = var.id == "" ? 0 : 1 }
 module "child" { source = "./child" }
 locals { a = upper(module.child.ids) }
 #>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in module.child.ids : upper(o)]`
+#> manual: Use `[for o in module.child.ids : upper(o)]` for the whole call
 #- child/main.tf.json
 { "output": { "ids": { "value": "${[{ id = 1 }][*].id}" } } }
 
@@ -305,7 +305,7 @@ module "child" {
 }
 locals { a = element(module.child.id.ids, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(module.child.id.ids, 0), null)`
+#> manual: Use `try(element(module.child.id.ids, 0), null)` for the whole call
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }

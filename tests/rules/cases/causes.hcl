@@ -158,7 +158,7 @@ locals {
   a  = try(upper(local.id), "")
 #>               ^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.id`
-#> manual: Use `[for o in local.id : upper(o)]`
+#> manual: Use `[for o in local.id : upper(o)]` for the whole call
   b  = try(lower(local.id), "")
 }
 
@@ -272,8 +272,8 @@ resource "other_thing" "this" {
     for_each = [var.names]
     content { name = upper(user.value) }
 #>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
-#> unsafe: Use `var.names` in `for_each`
-#> manual: Use `[for o in user.value : upper(o)]`
+#> unsafe: Use `var.names` in `for_each` (without the brackets)
+#> manual: Use `[for o in user.value : upper(o)]` for the whole call
   }
 }
 
@@ -283,7 +283,7 @@ resource "other_thing" "this" {
     content { name = upper(user.value) }
 #>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
 #> unsafe: Use `flatten([var.names, var.zones])` in `for_each`
-#> manual: Use `[for o in user.value : upper(o)]`
+#> manual: Use `[for o in user.value : upper(o)]` for the whole call
   }
 }
 
@@ -338,7 +338,7 @@ locals {
   a       = upper(local.address)
 #>                ^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.address`
-#> manual: Use `[for o in local.address : upper(o)]`
+#> manual: Use `[for o in local.address : upper(o)]` for the whole call
   b       = lower(local.address)
 }
 
@@ -379,5 +379,5 @@ locals {
   first = local.rules[0].port
   name  = upper(local.rules)
 #>              ^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in local.rules : upper(o)]`
+#> manual: Use `[for o in local.rules : upper(o)]` for the whole call
 }

@@ -15,7 +15,7 @@ locals { a = tolist(var.any) == ["a"] }
 ### Only `+` is taken for one mistake
 locals { a = var.names + ["a"] }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, ["a"])`
+#> unsafe: Use `concat(var.names, ["a"])` for the whole expression
 
 locals { a = var.names * var.ports }
 #>           ^^^^^^^^^ error type-mismatch: `*` takes a number, not a list
@@ -27,11 +27,11 @@ locals { a = [var.names + 1, 1 + var.ports] }
 
 locals { a = var.names + var.names == var.any }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.names)`
+#> unsafe: Use `concat(var.names, var.names)` for the whole expression
 
 locals { a = join(",", var.names + var.ports) }
 #>                     ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.ports)`
+#> unsafe: Use `concat(var.names, var.ports)` for the whole expression
 
 ### A list and one value
 locals { a = var.hosts[*].name == tostring(null) }
@@ -68,22 +68,22 @@ locals { a = var.host.prot + var.names }
 ### The result of a `+` that fails isn't a number that's added
 locals { a = var.any + var.names + var.names }
 #>                     ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.any, var.names, var.names)`
+#> unsafe: Use `concat(var.any, var.names, var.names)` for the whole expression
 
 locals { a = var.names + (var.names + var.names) }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.names, var.names)`
+#> unsafe: Use `concat(var.names, var.names, var.names)` for the whole expression
 
 ### A term that fails may be meant as a list
 locals { a = var.names + terraform_data.three.id }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, terraform_data.three.id)`
+#> unsafe: Use `concat(var.names, terraform_data.three.id)` for the whole expression
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
 #> guess: Use `terraform_data.three[0].id` (only the first)
 
 locals { a = var.names + var.hosts[*].nmae }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.hosts[*].nmae)`
+#> unsafe: Use `concat(var.names, var.hosts[*].nmae)` for the whole expression
 #>                       ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
 
 ### A null and a list are separate mistakes
@@ -96,7 +96,7 @@ locals { a = var.hosts.name + var.names }
 #>           ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
 #> guess: Use `var.hosts[0].name` (only the first)
 #>                            ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.hosts.name, var.names)`
+#> unsafe: Use `concat(var.hosts.name, var.names)` for the whole expression
 
 ### A term with a wrong index isn't meant as a list
 locals { a = [terraform_data.three[5].id + var.names, var.hosts.name] }

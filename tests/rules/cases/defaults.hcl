@@ -114,8 +114,8 @@ variable "pick" { default = true }
 resource "terraform_data" "none" { count = 0 }
 locals { a = var.pick ? element(terraform_data.none[*].id, 0) : "" }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pick` is true: `terraform_data.none[*].id` is empty
-#> manual: Use `one(terraform_data.none[*].id)`
-#> manual: Use `try(element(terraform_data.none[*].id, 0), null)`
+#> manual: Use `one(terraform_data.none[*].id)` for the whole call
+#> manual: Use `try(element(terraform_data.none[*].id, 0), null)` for the whole call
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
@@ -147,19 +147,19 @@ locals { a = [terraform_data.few[0].id] }
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = element(terraform_data.few[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(terraform_data.few[*].id, 0), null)`
+#> manual: Use `try(element(terraform_data.few[*].id, 0), null)` for the whole call
 
 locals { a = element(terraform_data.off[*].id, 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(terraform_data.off[*].id, 1), null)`
+#> manual: Use `try(element(terraform_data.off[*].id, 1), null)` for the whole call
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : format("id-%s", o.id)])`
+#> manual: Use `one([for o in terraform_data.off : format("id-%s", o.id)])` for the whole call
 
 locals { a = { label = "${var.name}-${terraform_data.off[0].id}" } }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])`
+#> manual: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])` for the whole string
 
 locals { a = "%{if true}${terraform_data.off[0].id}%{endif}" }
 #>                        ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
@@ -265,7 +265,7 @@ locals { a = var.pool.nodes.*.id[*] }
 #>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
 #> safe: Use `(var.pool.nodes[*].id)[*]`
 #>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
-#> unsafe: Use `coalesce(var.pool.nodes, [])`
+#> unsafe: Use `coalesce(var.pool.nodes, [])` instead of `var.pool.nodes`
 
 ### A star as a key
 variable "users" {
@@ -280,7 +280,7 @@ locals {
   ids = terraform_data.off[*].id
   a   = element(local.ids, 0)
 #>              ^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(local.ids, 0), null)`
+#> manual: Use `try(element(local.ids, 0), null)` for the whole call
 }
 
 ### A null that a splat takes from a default is no placeholder
@@ -339,14 +339,14 @@ locals { a = var.pools[*].gpu[*].taints[*] }
 ### A string that's only built if the instance exists
 locals { a = "${terraform_data.off[0].id}:${var.host.port}" }
 #>              ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])`
+#> manual: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])` for the whole string
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = "id-${terraform_data.dark.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])`
+#> manual: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])` for the whole string
 
 ### No loop builds the string for several instances, in a heredoc, or among other elements
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }

@@ -109,7 +109,7 @@ resource "terraform_data" "this" { for_each = var.on ? compact(terraform_data.th
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` and `each.value` for `each.key` (changes the keys)
   input    = each.key
 }
 
@@ -186,7 +186,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` and `each.value` for `each.key` (changes the keys)
   provisioner "local-exec" { command = "echo ${each.key}" }
   provisioner "local-exec" {
     when    = create
@@ -249,7 +249,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = var.ports
 #>           ^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> manual: Use `{ for i, o in var.ports : i => o }`
+#> manual: Use `{ for i, o in var.ports : i => o }` and `each.value` for `each.key`
   input    = format("port-%d", each.key)
 }
 
@@ -275,7 +275,7 @@ resource "terraform_data" "this" { for_each = local.rows }
 resource "terraform_data" "this" {
   for_each = toset(terraform_data.three[*].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: `for_each` keys must be known before apply
-#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` (changes the keys)
+#> manual: Use `{ for i, o in terraform_data.three : i => o.id }` and `each.value` for `each.key` (changes the keys)
   lifecycle {
     precondition {
       condition     = each.key != ""

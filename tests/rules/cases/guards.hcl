@@ -23,7 +23,7 @@ locals { a = var.on ? tostring(var.names) : "" }
 
 locals { a = try(tostring(terraform_data.three[*].id), "") }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `tostring` takes a string, not a list (the fallback always wins)
-#> guess: Use `[for o in terraform_data.three : tostring(o.id)]` (for each element)
+#> guess: Use `[for o in terraform_data.three : tostring(o.id)]` for the whole call (for each element)
 
 locals { a = try(keys(var.names), []) }
 #>                    ^^^^^^^^^ warning type-mismatch: `keys` takes a map, not a list (the fallback always wins)
@@ -93,7 +93,7 @@ resource "other_thing" "this" {
     for_each = var.off ? [1] : []
     content { name = upper(var.names) }
 #>                         ^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in var.names : upper(o)]`
+#> manual: Use `[for o in var.names : upper(o)]` for the whole call
   }
 }
 

@@ -11,7 +11,7 @@ resource "terraform_data" "solo" { count = length(["a"]) }
 locals { a = [terraform_data.solo.id] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.solo` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.solo[0].id`
-#> unsafe: Use `terraform_data.solo[*].id` (without the brackets)
+#> unsafe: Use `terraform_data.solo[*].id` without the brackets
 
 resource "terraform_data" "this" {
   count = var.on ? 1 : 0
@@ -19,7 +19,7 @@ resource "terraform_data" "this" {
 #>         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[count.index].id`
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `terraform_data.maybe[*].id` (without the brackets)
+#> manual: Use `terraform_data.maybe[*].id` without the brackets
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
 }
 
@@ -107,7 +107,7 @@ resource "aws_instance" "this" {
 
 locals { a = [for name in var.names : upper(var.ports)] }
 #>                                          ^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in var.ports : upper(o)]`
+#> manual: Use `[for o in var.ports : upper(o)]` for the whole call
 
 resource "aws_instance" "this" {
   for_each = var.sites
@@ -175,12 +175,12 @@ locals { a = try(upper(terraform_data.maybe[*].id), "") }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> update: Use `terraform_data.maybe[0].id`
 #> update: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `[for o in terraform_data.maybe : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.maybe : upper(o.id)]` for the whole call
 
 ### All instances
 locals { a = [terraform_data.site.id] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `values(terraform_data.site)[*].id` (without the brackets)
+#> unsafe: Use `values(terraform_data.site)[*].id` without the brackets
 
 locals { a = "ids: ${terraform_data.site.id}" }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
@@ -349,7 +349,7 @@ resource "terraform_data" "this" {
   for_each = { for port in var.ports : port => "open" }
   input    = var.ports[count.index]
 #>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
-#> update: Use `tonumber(each.key)`
+#> update: Use `tonumber(each.key)` for the whole expression
 }
 
 ### A string isn't a position
@@ -553,4 +553,4 @@ variable "even" {
 resource "terraform_data" "this" { count = var.even }
 locals { a = upper(terraform_data.this[*].id) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in terraform_data.this : upper(o.id)]`
+#> manual: Use `[for o in terraform_data.this : upper(o.id)]` for the whole call

@@ -9,7 +9,7 @@ resource "aws_instance" "this" { security_groups = terraform_data.three[*] }
 
 locals { a = max(var.ports) }
 #>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
-#> unsafe: Use `max(var.ports...)`
+#> unsafe: Use `max(var.ports...)` for the whole call
 
 ### One value where a list belongs
 locals { a = contains(var.name, "a") }
@@ -75,15 +75,15 @@ resource "aws_instance" "this" { subnet_id = sensitive(terraform_data.single) }
 ### A list where one value belongs
 locals { a = upper(var.null_object[*].name) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `[for o in var.null_object[*].name : upper(o)]`
+#> manual: Use `[for o in var.null_object[*].name : upper(o)]` for the whole call
 
 locals { a = join(var.names, var.names) }
 #>                ^^^^^^^^^ error type-mismatch: `join` takes a string, not a list
-#> guess: Use `[for o in var.names : join(o, var.names)]` (for each element)
+#> guess: Use `[for o in var.names : join(o, var.names)]` for the whole call (for each element)
 
 locals { a = cidrsubnets("10.0.0.0/8", var.ports) }
 #>                                     ^^^^^^^^^ error type-mismatch: `cidrsubnets` takes a number, not a list
-#> unsafe: Use `cidrsubnets("10.0.0.0/8", var.ports...)`
+#> unsafe: Use `cidrsubnets("10.0.0.0/8", var.ports...)` for the whole call
 
 locals { a = upper(var.teams.*.users[0]) }
 #>                 ^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
@@ -109,7 +109,7 @@ locals { a = "https://${var.names}" }
 
 locals { a = ["${var.names}, ${var.name}"] }
 #>               ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
-#> update: Use `formatlist("%s, %s", var.names, var.name)`
+#> update: Use `formatlist("%s, %s", var.names, var.name)` for the whole list
 
 locals {
   a = [<<EOT
@@ -211,12 +211,12 @@ locals { a = concat(var.hosts[*].name, try(var.null_object.name, null)) }
 ### One list for several verbs
 locals { a = format("%s:%s", [for name in ["a", "b"] : name]) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
-#> unsafe: Use `format("%s:%s", [for name in ["a", "b"] : name]...)`
+#> unsafe: Use `format("%s:%s", [for name in ["a", "b"] : name]...)` for the whole call
 
 ### A list in one of several strings
 locals { a = ["10.0.0.0/8", "${var.hosts[*].name}/32"] }
 #>                             ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `flatten(["10.0.0.0/8", formatlist("%s/32", var.hosts[*].name)])`
+#> manual: Use `flatten(["10.0.0.0/8", formatlist("%s/32", var.hosts[*].name)])` for the whole list
 #> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
 #> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
 
@@ -229,12 +229,12 @@ locals { a = [for team in var.teams : toset(team.users)[0]] }
 ### A numbered verb
 locals { a = format("%s-%5[1]s", terraform_data.three[*].id) }
 #>                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
-#> manual: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)`
+#> manual: Use `formatlist("%s-%5[1]s", terraform_data.three[*].id)` for the whole call
 
 ### The verbs are unknown
 locals { a = [for pattern in ["%s"] : format(pattern, terraform_data.three[*].id)] }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
-#> manual: Use `formatlist(pattern, terraform_data.three[*].id)`
+#> manual: Use `formatlist(pattern, terraform_data.three[*].id)` for the whole call
 
 ### A list of numbers next to an operator
 resource "terraform_data" "this" {
@@ -265,7 +265,7 @@ locals { a = concat(var.size + 1, []) }
 data "aws_availability_zones" "all" {}
 resource "aws_instance" "this" { availability_zone = element(data.aws_availability_zones.all[*].names, 0) }
 #>                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `availability_zone` takes a string, not a list
-#> manual: Use `data.aws_availability_zones.all.names`
+#> manual: Use `data.aws_availability_zones.all.names` instead of `data.aws_availability_zones.all[*].names`
 #>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `data.aws_availability_zones.all` is a single data source
 
 ### The index may be meant for the list
@@ -281,7 +281,7 @@ resource "aws_instance" "this" { ami = var.teams[*].users[0] }
 ### A list as a key
 locals { a = { (var.hosts[*].name) = var.hosts[*].port } }
 #>              ^^^^^^^^^^^^^^^^^ error type-mismatch: A key must be a string, not a list
-#> manual: Use `zipmap(var.hosts[*].name, var.hosts[*].port)`
+#> manual: Use `zipmap(var.hosts[*].name, var.hosts[*].port)` for the whole expression
 #> guess: Use `var.hosts[0].name` (only the first)
 
 ### A list of lists in a string, and a list of maps for a map
@@ -320,7 +320,7 @@ locals { a = [for tags in values(var.sites)[*].tags : [for tag in tags : upper(t
 ### Only further arguments can be expanded
 locals { a = formatlist(var.names) }
 #>                      ^^^^^^^^^ error type-mismatch: `formatlist` takes a string, not a list
-#> guess: Use `[for o in var.names : formatlist(o)]` (for each element)
+#> guess: Use `[for o in var.names : formatlist(o)]` for the whole call (for each element)
 
 locals { a = max(var.ports, 1) }
 #>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
@@ -329,8 +329,8 @@ locals { a = max(var.ports, 1) }
 ### A switch in a conditional
 locals { a = var.name == "" ? terraform_data.maybe[*].id : "none" }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list, the other a string
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> guess: Use `terraform_data.maybe[0].id` (only the first)
+#> unsafe: Use `one(terraform_data.maybe[*].id)` instead of `terraform_data.maybe[*].id`
+#> guess: Use `terraform_data.maybe[0].id` instead of `terraform_data.maybe[*].id` (only the first)
 #> guess: Use `var.name == "" ? terraform_data.maybe[*].id : ["none"]` (both as lists)
 
 ### A loop without a filter doesn't search for one element
@@ -456,7 +456,7 @@ resource "other_thing" "this" {
 ### `merge` of several lists means `concat`
 locals { a = [for host in merge(var.hosts, var.hosts) : host.name] }
 #>                              ^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
-#> manual: Use `concat(var.hosts, var.hosts)`
+#> manual: Use `concat(var.hosts, var.hosts)` for the whole call
 
 ### The parenthesis of `length` closes too late
 locals { a = length(regexall("^id-", var.name) > 0 ? var.name : "a") }

@@ -1,0 +1,50 @@
+"""Says where a fix edits, if that isn't the underlined code. Whoever pasted the advice there would break it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from splat_ls.diagnose.messages import as_code
+from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.replace import WITHOUT_BRACKETS
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
+from splat_ls.text.span import Span
+
+
+def with_place(fix: Fix, subject: Context, span: Span | None = None) -> Fix:
+    """Returns a fix with the words for its place, unless it replaces a finding's node or the `span` that it underlines.
+
+    A reference counts as underlined if its start is, as the `x[0]` of `x[0].id`.
+    """
+    if fix.original in (subject.one_line_of(), subject.unwrapped.one_line_of(), subject.outer.one_line_of()):
+        return fix
+    if span and fix.original == _code_at(subject, span):
+        return fix
+    if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:
+        return replace(fix, place=fix.remark, remark="")
+    for parent in reversed(subject.parents):
+        code = subject.one_line_of(parent)
+        if code == fix.original:
+            return replace(fix, place=f"for the whole {_noun(parent)}")
+        if len(code) > len(fix.original):
+            break
+    return replace(fix, place=f"instead of {as_code(fix.original)}")
+
+
+def _code_at(context: Context, span: Span) -> str:
+    in_attribute = span.shifted(-context.placed.start)
+    return context.source_text[in_attribute.start : in_attribute.end]
+
+
+def _noun(node: Node) -> str:
+    match node:
+        case Call():
+            return "call"
+        case For():
+            return "loop"
+        case Template():
+            return "string"
+        case Tuple():
+            return "list"
+    return "expression"
