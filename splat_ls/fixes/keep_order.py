@@ -49,7 +49,8 @@ def list_fixes(context: Context, source: Expression, steps: str, rest: str = "")
         yield proven(replace_node(context, values + rest))
         return
 
-    by_key = proven(replace_node(context, values + rest, remark="sorted by key"))
+    # Only "Update all references" knows that the block had `count`, and so which order callers and states expect.
+    by_key = replace_node(context, values + rest, remark="sorted by key")
     in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)
     if is_used_by_position(context):

@@ -155,6 +155,8 @@ def shows_order(context: Context) -> bool:
     for use in final_uses(context):
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue  # `length(ids)`
+        if use.consuming_function == "zipmap" and not _is_paired(use):
+            continue  # `zipmap(keys(x), ids)` needs the order of `values`.
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             continue  # `vpc_security_group_ids = ids`
         return True

@@ -81,7 +81,7 @@ resource "aws_instance" "this" { vpc_security_group_ids = terraform_data.named[*
 
 output "a" { value = formatlist("id-%s", terraform_data.named[*].id) }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> update: Use `[for o in terraform_data.named : o.id]`
 
@@ -160,6 +160,11 @@ locals { a = zipmap(values(terraform_data.site)[*].id, terraform_data.site[*].id
 #>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
+
+locals { a = zipmap(keys(terraform_data.named), terraform_data.named[*].id) }
+#>                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = zipmap(var.names, terraform_data.site[*].id) }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
