@@ -53,7 +53,7 @@ def null_collection_fix(context: Context) -> Fix | None:
 def null_splat_fix(splat: Splat) -> Fix | None:
     """Returns the fix that takes an empty list for null in `var.disks[*].size`."""
     if splat.site.outer:
-        return proven(_with_inner_coalesce(splat))
+        return None  # No call fits into `var.pools[*].taints[*].key`.
     source = f"coalesce({splat.source_code}, [])"
     match splat.site.rest:
         case ():
@@ -105,18 +105,3 @@ def _spans_of_instance(whole: Context, reference: BlockReference) -> Iterator[Sp
             start = prefix(node, length)
             if canonical(whole.module, start) == instance:
                 yield whole.span(start)
-
-
-def _with_inner_coalesce(splat: Splat) -> Fix | None:
-    """Returns the fix for `var.pools[*].taints[*].key`. No call fits in there, so the outer splat becomes a loop."""
-    context = splat.context
-    outer = splat.site.outer
-    assert outer
-    if outer.outer:
-        return None  # `var.pools[*].gpu[*].taints[*]` would need two loops.
-    if splat.site.rest:
-        return None  # With `[*]`, the last step of `var.pools[*].taints.*.key[0]` would apply to each element.
-    name = element_name(context)
-    path = splat.steps_code(splat.site.start, splat.site.marker)
-    body = f"coalesce({name}{path}, [])[*]{splat.each_code}"
-    return replace_node(context, f"[for {name} in {context.placed.text_of(outer.source)} : {body}]")

@@ -6,10 +6,9 @@ from collections.abc import Iterable, Iterator
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
-from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix, alternative, guess, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
-from splat_ls.fixes.replace import element_name, replace_node, with_replaced
+from splat_ls.fixes.replace import replace_node, with_replaced
 from splat_ls.fixes.splat import index_first
 from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.switches import has_at_most_one
@@ -83,7 +82,8 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         for_all = replace_node(context, every)
-        yield for_all if _counts_inner_list(site) else proven(for_all)
+        # `length(var.hosts.nics)` may be meant to count NICs, not hosts.
+        yield for_all if context.consuming_function == "length" else proven(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:
@@ -103,14 +103,6 @@ def _steps_into_loop(site: ErrorSite) -> Fix | None:
             code = with_replaced(context.inside(loop), {context.span(body): context.placed.text_of(body) + steps})
             return replace_node(context, code)
     return None
-
-
-def _counts_inner_list(site: ErrorSite) -> bool:
-    """Returns whether the code is like `length(var.hosts.nics)`. With `[*]`, it would count hosts, not NICs."""
-    if site.context.consuming_function != "length":
-        return False
-    node, at = site.position
-    return not apply_steps(site.failure.actual.each, node.steps[at:], site.context.scope).is_primitive
 
 
 def _is_search(node: Expression | None) -> bool:
@@ -135,12 +127,6 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if is_first and not has_several:
             yield proven(replace_node(context, f"one({code}{for_all})"))
         yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
-    elif is_first and not site.splat.site.outer:
-        if has_at_most_one(site.splat):
-            yield index_first(site.splat, at)  # In `switch[*].zones[0]`, the index means the instance.
-        name = element_name(context)
-        path = site.splat.steps_code(site.splat.site.marker + 1, at)
-        yield replace_node(context, f"[for {name} in {site.splat.source_code} : one({name}{path}{for_all})]")
     yield guess(replace_node(context, code + for_all), "all elements")
 
 

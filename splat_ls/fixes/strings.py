@@ -6,11 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from splat_ls.fixes.fix import Fix, for_update, guess
 from splat_ls.fixes.replace import replace_node, with_replaced
-from splat_ls.intent.switches import has_at_most_one
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.definitions import upstream
-from splat_ls.semantic.splats import splats
-from splat_ls.syntax.nodes import Call, Interpolation, Literal, Template, Tuple, reads_loop, unwrap
+from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
 from splat_ls.text.span import Span
 
 
@@ -32,14 +29,8 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
     joined = replace_node(context, f'join(", ", {code})')
     if _is_part_of_word(context) or isinstance(parent.consumer, Tuple):
         yield guess(joined, "one string for all")
-    elif context.source_text[context.outer.node.start - 1] in ":-_":
-        yield joined  # `"ids:${…}"` is a label, but `"web-${…}"` may be meant for each element.
-    elif context.enclosing_loops and not reads_loop(template, context.enclosing_loops[-1]):
-        yield joined  # `[for name in var.names : "Hi ${x[*].id}"]` would repeat one string.
-    elif _stands_for_one_value(context) or _is_quoted(context):
-        yield joined
     else:
-        yield for_update(joined)
+        yield joined
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
 
 
@@ -64,23 +55,6 @@ def _string_for_each_element(context: Context, template: Template, codes: Mappin
     if has_only_lists and all(item.strip() == "%s" for item in pattern.split(",")):
         return f"concat({', '.join(arguments)})"  # `["${a[*].id}, ${b[*].id}"]`
     return f'formatlist("{pattern}", {", ".join(arguments)})'
-
-
-def _stands_for_one_value(context: Context) -> bool:
-    """Returns whether a list is like `try(x[*].id, "")`, or a local that holds the splat of an optional block."""
-    match context.unwrapped.node:
-        case Call(name="try", arguments=(*_, fallback)):
-            return context.value(fallback).is_primitive
-    in_locals = [part for part in upstream(context) if part.attribute.identity != context.attribute.identity]
-    return any(has_at_most_one(splat) for part in in_locals for splat in splats(part))
-
-
-def _is_quoted(context: Context) -> bool:
-    """Returns whether an interpolation is one string of a document, like `"Resource": "${x[*].arn}"` in a heredoc."""
-    interpolation = context.outer.node
-    before = context.source_text[: interpolation.start]
-    after = context.source_text[interpolation.end :]
-    return before.endswith('"') and after.startswith(('"', '\\"'))
 
 
 def _is_part_of_word(context: Context) -> bool:

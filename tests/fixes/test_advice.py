@@ -70,7 +70,6 @@ def disks(for_each, line):
         (local("upper(data.other_thing.off.name)"), "data.other_thing.off[0].name"),
         (local('join(",", var.names + var.names)'), "concat(var.names, var.names)"),
         (local('join(",", var.any + var.any)'), "concat(var.any, var.any)"),
-        (local("length(var.hosts.name)"), "var.hosts[*].name"),
         (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),
         (
             local('{ a = { ami = "a" } }') + instance("for_each = local.value", "ami = local.value.ami"),
@@ -106,8 +105,7 @@ def test_applied(code, advice):
             "local.value[*].ips",
         ),
         (local('join(",", data.other_thing.off.name)'), "data.other_thing.off[0].name"),
-        (local('[for host in var.hosts : "Hi ${var.names}"]'), 'join(", ", var.names)'),
-        (local("data.aws_instance.off[*].security_groups[0]"), "data.aws_instance.off[0].security_groups"),
+        (local("length(var.hosts.name)"), "var.hosts[*].name"),
         (local("compact([try(data.other_thing.off[*].a[0], null)])"), "try(data.other_thing.off[*].a[0], null)"),
         (local("aws_vpc.site[*].id") + "locals { first = local.value[0] }", "values(aws_vpc.site)[*].id"),
         (local("length(aws_eip.off.id)"), "aws_eip.off[*].id"),

@@ -216,7 +216,7 @@ resource "terraform_data" "this" { for_each = local.ids }
 ### In a long list or string, only the item with the fix is checked again
 locals { a = "a ${terraform_data.site.id} ${1} ${2} ${3} ${4} ${5} ${6} ${7} ${8} ${9} ${10}" }
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> update: Use `join(", ", values(terraform_data.site)[*].id)`
+#> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 
 ### In code that's never evaluated, no failure rules out a candidate
@@ -224,7 +224,7 @@ resource "terraform_data" "this" {
   count = 0
   input = "ids: ${terraform_data.site.id}"
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> update: Use `join(", ", values(terraform_data.site)[*].id)`
+#> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 }
 
@@ -277,19 +277,6 @@ locals { a = var.on ? var.any : (var.off ? var.hosts.name : null) }
 #> manual: Use `var.hosts[*].name`
 #> guess: Use `var.hosts[0].name` (only the first)
 
-locals { a = "Host ${try(terraform_data.three[*].id, "")}" }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `join(", ", try(terraform_data.three[*].id, ""))`
-#> guess: Use `jsonencode(try(terraform_data.three[*].id, ""))` (as JSON)
-
-locals {
-  id   = var.on ? terraform_data.maybe[*].id : null
-  text = "Host ${local.id}"
-#>               ^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `join(", ", local.id)`
-#> guess: Use `jsonencode(local.id)` (as JSON)
-}
-
 locals { a = { subnet_id = terraform_data.site[*].id } }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
@@ -301,11 +288,6 @@ resource "other_thing" "this" { address = terraform_data.site[*].id }
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
-
-locals { a = "{ \"Resource\": \"${terraform_data.three[*].id}\" }" }
-#>                                ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `join(", ", terraform_data.three[*].id)`
-#> guess: Use `jsonencode(terraform_data.three[*].id)` (as JSON)
 
 locals { a = join(",", [terraform_data.three[*].id, terraform_data.three[1].id]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists

@@ -74,34 +74,12 @@ locals { a = var.names + (var.names + var.names) }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
 #> unsafe: Use `concat(var.names, var.names, var.names)` for the whole expression
 
-### A term that fails may be meant as a list
-locals { a = var.names + terraform_data.three.id }
-#>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, terraform_data.three.id)` for the whole expression
-#>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
-#> guess: Use `terraform_data.three[0].id` (only the first)
-
+### A sum waits until its terms work
 locals { a = var.names + var.hosts[*].nmae }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.names, var.hosts[*].nmae)` for the whole expression
 #>                       ^^^^^^^^^^^^^^^^^ error unknown-attribute: The elements have no `nmae`
 
 ### A null and a list are separate mistakes
 locals { a = null + 1 + var.names }
 #>           ^^^^ error type-mismatch: `+` doesn't take null
 #>                      ^^^^^^^^^ error type-mismatch: `+` can't join lists
-
-### A term that lacks its splat is meant as a list
-locals { a = var.hosts.name + var.names }
-#>           ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
-#> guess: Use `var.hosts[0].name` (only the first)
-#>                            ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#> unsafe: Use `concat(var.hosts.name, var.names)` for the whole expression
-
-### A term with a wrong index isn't meant as a list
-locals { a = [terraform_data.three[5].id + var.names, var.hosts.name] }
-#>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no instance `[5]`
-#>                                         ^^^^^^^^^ error type-mismatch: `+` can't join lists
-#>                                                    ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
-#> update: Use `var.hosts[*].name`
-#> guess: Use `var.hosts[0].name` (only the first)

@@ -24,16 +24,6 @@ locals {
 #> update: Use `coalesce(var.pools[i].taints, [])[*]`
 }
 
-variable "pools" { type = list(object({ nodes = list(object({ taints = optional(list(string)) })) })) }
-locals { a = var.pools[*].nodes[*].taints[*] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].nodes[*].taints` is null
-
-variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
-locals { a = var.pools[*].taints.*.key[0] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> safe: Use `var.pools[*].taints[0].key`
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
-
 locals { a = var.on ? var.null_list[*].name : [] }
 #>                    ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
 #> unsafe: Use `coalesce(var.null_list, [])[*].name`
@@ -331,10 +321,6 @@ locals { a = var.pools[*].taints.*.key[*] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
 #> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
-
-variable "pools" { type = list(object({ gpu = optional(object({ taints = optional(list(string)) })) })) }
-locals { a = var.pools[*].gpu[*].taints[*] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].gpu[*].taints` is null
 
 ### A string that's only built if the instance exists
 locals { a = "${terraform_data.off[0].id}:${var.host.port}" }

@@ -184,7 +184,7 @@ locals { a = [terraform_data.site.id] }
 
 locals { a = "ids: ${terraform_data.site.id}" }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> update: Use `join(", ", values(terraform_data.site)[*].id)`
+#> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
 
 locals { a = [for k in var.names : terraform_data.site.id] }

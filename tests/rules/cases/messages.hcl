@@ -58,7 +58,6 @@ resource "aws_instance" "this" { root_block_device = { volume_size = length(var.
 
 resource "aws_instance" "this" { security_groups = { a = var.name } }
 #>                                                 ^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not an object
-#> guess: Use `values({ a = var.name })` (all its attributes)
 
 resource "aws_instance" "this" { root_block_device = concat({ volume_size = var.size }, []) }
 #>                                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not an object

@@ -39,7 +39,6 @@ locals { a = element({ for name in var.names : name => 1 }, 0) }
 locals { a = element(merge(var.host, { up = true }), 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not a map
 #> guess: Use `[merge(var.host, { up = true })]` (a list of one)
-#> guess: Use `values(merge(var.host, { up = true }))` (all its attributes)
 
 variable "label" {
   type    = string
@@ -287,7 +286,7 @@ locals { a = { (var.hosts[*].name) = var.hosts[*].port } }
 ### A list of lists in a string, and a list of maps for a map
 locals { a = "Users: ${var.teams[*].users}" }
 #>                     ^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> update: Use `join(", ", flatten(var.teams[*].users))`
+#> manual: Use `join(", ", flatten(var.teams[*].users))`
 #> guess: Use `jsonencode(flatten(var.teams[*].users))` (as JSON)
 
 resource "aws_instance" "this" { tags = values(var.sites)[*].tags }
@@ -375,18 +374,6 @@ locals {
   EOT
   ]
 }
-
-### A switch that's only a part of the list doesn't make it one value
-locals { a = "IDs ${concat(terraform_data.maybe[*].id, var.names)}" }
-#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> update: Use `join(", ", concat(terraform_data.maybe[*].id, var.names))`
-#> guess: Use `jsonencode(concat(terraform_data.maybe[*].id, var.names))` (as JSON)
-
-### A list at the start of a string isn't quoted
-locals { a = "${var.hosts[*].name} are up" }
-#>              ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> update: Use `join(", ", var.hosts[*].name)`
-#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
 
 ### A string has no index, and isn't a map
 locals { a = var.name[0] }
