@@ -149,10 +149,10 @@ def test_message_says_where_the_fix_edits(value, advice):
     assert finding.full_message.endswith(advice)
 
 
-def test_message_names_the_fix_in_another_file():
+def test_message_names_a_fallback_in_another_file():
     files = {
         "main.tf": 'output "a" { value = local.settings.name }\n',
         "locals.tf": 'locals { settings = fileexists("a.json") ? jsondecode(file("a.json")) : [] }\n',
     }
     ((_, finding),) = findings_of(files)
-    assert finding.full_message.endswith("use `{}` in `local.settings`")
+    assert finding.message.startswith("In `local.settings`, the fallback `[]` is a list")
