@@ -9,17 +9,11 @@ from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import WITHOUT_BRACKETS
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
-from splat_ls.text.span import Span
 
 
-def with_place(fix: Fix, subject: Context, span: Span | None = None) -> Fix:
-    """Returns a fix with the words for its place, unless it replaces a finding's node or the `span` that it underlines.
-
-    A reference counts as underlined if its start is, as the `x[0]` of `x[0].id`.
-    """
+def with_place(fix: Fix, subject: Context) -> Fix:
+    """Returns a fix with the words for its place, unless it replaces the node that a finding underlines."""
     if fix.original in (subject.one_line_of(), subject.unwrapped.one_line_of(), subject.outer.one_line_of()):
-        return fix
-    if span and fix.original == _code_at(subject, span):
         return fix
     if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:
         return replace(fix, place=fix.remark, remark="")
@@ -30,11 +24,6 @@ def with_place(fix: Fix, subject: Context, span: Span | None = None) -> Fix:
         if len(code) > len(fix.original):
             break
     return replace(fix, place=f"instead of {as_code(fix.original)}")
-
-
-def _code_at(context: Context, span: Span) -> str:
-    in_attribute = span.shifted(-context.placed.start)
-    return context.source_text[in_attribute.start : in_attribute.end]
 
 
 def _noun(node: Node) -> str:

@@ -172,7 +172,7 @@ module "child" {
 }
 locals { a = [[module.child.id], join(",", [module.child.id])] }
 #>                                          ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `module.child.id` is null
-#> manual: Use `module.child.id[*]`
+#> manual: Use `module.child.id[*]` for the whole list
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }

@@ -45,7 +45,7 @@ module "child" {
 }
 locals { a = join(",", [module.child.id]) }
 #>                      ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `module.child.id` is null
-#> manual: Use `module.child.id[*]`
+#> manual: Use `module.child.id[*]` for the whole list
 #- child/main.tf
 variable "on" {}
 output "id" {
