@@ -65,21 +65,23 @@ def may_change_outcome(before: Context) -> bool:
 
     Nobody can follow a value everywhere. Whatever is deployed may rely on the `true` of `try(host.enabeld, true)`.
     """
-    if _has_fallback(before):
+    if _is_refused(before):
+        return False
+    if before.enclosing_try:
         return True
     if not _works_today(before):
         return False
-    return any(map(_is_condition, final_uses(before, passes_on=lambda use: not _is_condition(use))))
+    return any(map(_is_tested, final_uses(before, passes_on=lambda use: not _is_tested(use))))
 
 
-def _has_fallback(context: Context) -> bool:
+def _is_refused(context: Context) -> bool:
+    """Returns whether the engine refuses a reference even in `try`, as it does `x.id` if `x` has `count`."""
     reference = block_reference(context)
-    if reference and reference.is_validated:
-        has_key = not isinstance(reference.key, AttributeStep)
-        takes_key = reference.block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
-        if has_key != takes_key:
-            return False  # The engine refuses `try(x.id, "")` if `x` has `count`.
-    return context.enclosing_try is not None
+    if reference is None or not reference.is_validated:
+        return False
+    has_key = not isinstance(reference.key, AttributeStep)
+    takes_key = reference.block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
+    return has_key != takes_key
 
 
 def _works_today(context: Context) -> bool:
@@ -87,7 +89,10 @@ def _works_today(context: Context) -> bool:
     return all(site.failure.guard.is_caught or site.failure.kind is FailureKind.UNLISTED for site in sites)
 
 
-def _is_condition(use: Context) -> bool:
+def _is_tested(use: Context) -> bool:
+    """Returns whether a use decides between results: it's a condition, or in `try` or `can`."""
+    if use.enclosing_try:
+        return True  # `try(join(",", local.users), "none")`, where the fix flattens the local.
     return isinstance(use.consumer, Conditional | For | TemplateIf) and use.consumer.condition is use.outer.node
 
 

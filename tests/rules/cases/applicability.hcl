@@ -592,6 +592,12 @@ resource "terraform_data" "this" {
   input    = each.value.port == 80 ? "http" : "https"
 }
 
+locals { users = [for team in var.teams : team.users] }
+output "a" { value = try(join(",", local.users), "none") }
+#>                                 ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists (the fallback hides this)
+#> update: Use `flatten([for team in var.teams : team.users])` in `local.users`
+#> update: Use `flatten(local.users)`
+
 output "a" { value = lookup(var.host, "prot", 80) }
 #>                                    ^^^^^^ warning unknown-attribute: `var.host` has no `prot` (the default always wins)
 #> manual: Use `"port"`

@@ -157,7 +157,7 @@ locals {
   id = terraform_data.maybe[*].id
   a  = try(upper(local.id), "")
 #>               ^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
-#> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.id`
+#> update: Use `one(terraform_data.maybe[*].id)` in `local.id`
 #> manual: Use `[for o in local.id : upper(o)]` for the whole call
   b  = try(lower(local.id), "")
 }
