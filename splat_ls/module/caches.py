@@ -44,4 +44,7 @@ class Caches:
 
     def overlay(self, stale: AbstractSet[str]) -> Caches:
         """Returns the caches for a variant in which some declarations differ."""
-        return Caches(self.own.overlay(stale), self.by_default.overlay(stale), calls=self.calls)
+        own = self.own.overlay(stale)
+        # As in the module itself, a plan reuses the variant's results that no default affects.
+        by_default = self.by_default.overlay(stale, fallback=own.overlay(stale={DEFAULTS}))
+        return Caches(own, by_default, calls=self.calls)

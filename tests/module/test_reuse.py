@@ -52,3 +52,12 @@ def test_trial_leaves_an_attribute_with_the_same_text_alone():
     trial = module.with_edit(count, Attribute("count = 3", "count", 8))
     assert trial.value("terraform_data.a").length == 3
     assert trial.value("terraform_data.b").length == 2
+
+
+@pytest.mark.parametrize(("code", "is_shared"), [("[3]", True), ("[var.size]", False)])
+def test_trial_is_only_evaluated_again_if_a_default_matters(code, is_shared):
+    module = module_of(TEXT)
+    sizes = module.declaration("local.sizes").placed("value")
+    reader = module.declaration("output.sizes").placed("value")
+    trial = module.with_edit(sizes, Attribute(f"sizes = {code}", "sizes", 8))
+    assert (trial.inference(reader) is trial.by_default.inference(reader)) is is_shared
