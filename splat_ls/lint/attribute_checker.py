@@ -16,7 +16,7 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.former_codes import former_codes, overlapping_codes
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Settings, Severity
-from splat_ls.lint.validation.validate_fix import valid_fixes
+from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
 from splat_ls.lint.violations import Reported, violations
 from splat_ls.lint.written_values import advice_only
 from splat_ls.module.declaration import called_name
@@ -65,6 +65,7 @@ def check_guarded(
     settings: Settings,
     fixes: Fixes = Fixes.ALL,
     within: Span | None = None,
+    depth: Depth = Depth.FULL,
 ) -> tuple[list[Finding], Unchecked | None]:
     """Returns the findings of an attribute, and the reason if it couldn't be checked in full. Never raises."""
     try:
@@ -73,7 +74,7 @@ def check_guarded(
         if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:  # The engines still parse it.
             return [], None
         attribute = AttributeContext.of(module, placed)
-        findings = check_attribute(attribute, rules, settings, fixes, within)
+        findings = check_attribute(attribute, rules, settings, fixes, within, depth)
         if attribute.inference.is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
@@ -92,6 +93,7 @@ def check_attribute(
     settings: Settings,
     fixes: Fixes = Fixes.ALL,
     within: Span | None = None,
+    depth: Depth = Depth.FULL,
 ) -> list[Finding]:
     """Returns the findings of an attribute, with the fixes that work. Offsets count from the start of its section.
 
@@ -104,10 +106,11 @@ def check_attribute(
     # The finding in a called module is off, and no other rule stands in for it.
     found = [reported for reported in found if reported.shape_code not in off - settings.unselected]
     general = [reported for reported in found if not reported.is_of_written_value]
-    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, fixes)), rules)
+    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, fixes)), rules, depth)
     findings = [_finding(reported, own, settings) for reported, own in zip(general, valid, strict=True)]
     if written := [reported for reported in found if reported.is_of_written_value]:
         with_values = written[0].violation.context.attribute
+        # These are always validated in full, because `advice_only` may drop the first.
         valid = valid_fixes(with_values, list(_with_wanted_fixes(written, fixes)), rules)
         for reported, own in zip(written, valid, strict=True):
             findings.append(_finding(reported, list(advice_only(own, attribute)), settings))

@@ -9,7 +9,8 @@ from typing import Final
 
 from lsprotocol import types
 
-from splat_ls.ide.code_actions import FIX_ALL, Action, actions
+from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, Action, actions, is_wanted
+from splat_ls.lint.checker import in_file
 from splat_ls.module.file_names import module_folder
 from splat_ls.module.module import Module
 from splat_ls.server import to_lsp
@@ -54,7 +55,8 @@ class CodeActions:
 
     def _actions(self, file: File, span: Span, only: Sequence[str]) -> Iterator[Action]:
         """Yields the actions for a span. One that edits a linked file must also be offered in an empty module."""
-        findings = file.findings()
+        # To fix all on save, editors select the whole file.
+        findings = in_file(file.findings(selection=span if is_wanted(QUICK_FIX, only) else None))
         tests = self._workspace.tests(module_folder(file.path))
         on_crash = partial(self._notices.add_crash, f"A code action in {file.path} is missing")
         actions_in = partial(actions, file.path, file.tree, span=span, only=only, on_crash=on_crash)

@@ -8,7 +8,7 @@ import re
 import pytest
 
 from splat_ls.lint.cache import FindingCache
-from splat_ls.lint.checker import in_file
+from splat_ls.lint.checker import check_once, in_file
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.module.locations import locate
@@ -20,6 +20,7 @@ from tests.support.engine import SEED
 
 ROOT = "mem://w/"
 DEFAULTS = Settings()
+ALL = Span(0, 1_000_000)
 SWAPS = [
     (r"\bfalse\b", "true"),
     (r"\btrue\b", "false"),
@@ -41,10 +42,10 @@ def workspace_of(files):
     return workspace
 
 
-def published(workspace, cache, name="main.tf", settings=DEFAULTS):
+def published(workspace, cache, name="main.tf", settings=DEFAULTS, selection=None):
     path = ROOT + name
     module = workspace.module(path)
-    found, unchecked = cache.check(workspace.tree(path), module, settings)
+    found, unchecked = cache.check(workspace.tree(path), module, settings, selection)
     assert not unchecked
     return [(finding, finding.origin and locate(module, finding.origin)) for finding in in_file(found)]
 
@@ -65,7 +66,25 @@ def test_edits_leave_nothing_stale(rule):
         edit = rng.choice(rng.choice([*filter(None, choices), [difference(files[path], original[path])]]))
         files[path] = apply_edits(files[path], [edit])
         workspace.change(ROOT + path, edit)
-        assert published(workspace, cache) == published(workspace_of(files), FindingCache(RULES)), files
+        selection = rng.choice([None, ALL])
+        fresh = published(workspace_of(files), FindingCache(RULES), selection=selection)
+        assert published(workspace, cache, selection=selection) == fresh, files
+
+
+@pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
+def test_messages_and_menus_are_those_of_check(rule):
+    workspace = workspace_of(files_of(rule.examples))
+    settings = Settings({rule.code: Severity.ERROR})
+    path = ROOT + "main.tf"
+    expected = check_once(workspace.tree(path), workspace.module(path), settings, RULES)
+    cache = FindingCache(RULES)
+    advised = [
+        (finding.full_message, finding.safe_fix) for finding, _ in published(workspace, cache, settings=settings)
+    ]
+    assert advised == [(finding.full_message, finding.safe_fix) for finding in expected]
+    for finding in expected:
+        selected = published(workspace, cache, settings=settings, selection=finding.span)
+        assert finding in [each for each, _ in selected]
 
 
 def replace_in(workspace, name, old, new):
@@ -175,3 +194,38 @@ def test_no_finding_is_checked_again_after_an_unrelated_edit(rule):
     replace_in(workspace, "main.tf", "unrelated = 1 + 1", "unrelated = 1 + 2")
     published(workspace, cache, settings=settings)
     assert recorder.checked == ["unrelated = 1 + 2"]
+
+
+def test_fix_of_a_cause_follows_its_block_without_another_check():
+    text = """
+variable "teams" { type = list(object({ users = list(object({ name = string })) })) }
+locals { users = [for team in var.teams : team.users] }
+output "between" { value = 1 + 1 }
+output "names" { value = [for user in local.users : user.name] }
+"""
+    workspace = workspace_of({"main.tf": text})
+    recorder = Recorder()
+    cache = FindingCache([*RULES, recorder])
+    published(workspace, cache, selection=ALL)
+    recorder.checked.clear()
+    replace_in(workspace, "main.tf", "1 + 1", "1 + 100")
+    ((finding, _),) = published(workspace, cache, selection=ALL)
+    assert [checked.strip() for checked in recorder.checked] == ["value = 1 + 100"]
+    fixed = apply_edits(text.replace("1 + 1", "1 + 100"), finding.fixes[0].edits)
+    assert "locals { users = flatten([for team in var.teams : team.users]) }" in fixed
+
+
+def test_distant_readers_are_only_checked_for_a_menu():
+    readers = [f'output "o{number}" {{ value = length(local.ids) + {number} }}\n' for number in range(50)]
+    files = {
+        "main.tf": 'resource "terraform_data" "a" { for_each = var.a }\nlocals { ids = terraform_data.a[*].id }\n',
+        "outputs.tf": "".join(readers) + 'output "last" { value = local.ids["a"] }\n',
+    }
+    workspace = workspace_of(files)
+    recorder = Recorder()
+    cache = FindingCache([*RULES, recorder])
+    ((advised, _),) = published(workspace, cache)
+    assert advised.replacement == "values(terraform_data.a)[*].id"
+    assert len(recorder.checked) < len(readers)
+    ((selected, _),) = published(workspace, cache, selection=advised.span)
+    assert [fix.replacement for fix in selected.fixes] == ["{ for k, o in terraform_data.a : k => o.id }"]

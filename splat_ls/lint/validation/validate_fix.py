@@ -35,7 +35,16 @@ from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
 
 MAX_FIXES: Final = 5
-_BUDGET: Final = 600
+
+
+class Depth(Enum):
+    """How far fixes are validated."""
+
+    FULL = "all candidates, with their final applicability"
+    ADVICE = "only enough for a message: up to the first that works for the nearest readers. Only apply safe ones"
+
+
+_BUDGETS: Final = {Depth.FULL: 600, Depth.ADVICE: 10}
 """How many readers are checked for all fixes of one attribute. After that, fixes are left to the author."""
 
 
@@ -58,9 +67,11 @@ class _Problem(NamedTuple):
     """Whether it's a mistake in its own right, which says nothing against the value that a fix gives it."""
 
 
-def valid_fixes(attribute: AttributeContext, violations: Sequence[Violation], rules: Sequence[Rule]) -> list[list[Fix]]:
-    """Returns the candidates that work for each violation of an attribute, with their final applicability."""
-    validator = _Validator(attribute, rules)
+def valid_fixes(
+    attribute: AttributeContext, violations: Sequence[Violation], rules: Sequence[Rule], depth: Depth = Depth.FULL
+) -> list[list[Fix]]:
+    """Returns the candidates that work for each violation of an attribute."""
+    validator = _Validator(attribute, rules, depth)
     streams = [validator.fixes(violation) for violation in violations]
     # Each message gets its advice before the menus spend the budget.
     advice = [list(islice(stream, 1)) for stream in streams]
@@ -68,17 +79,21 @@ def valid_fixes(attribute: AttributeContext, violations: Sequence[Violation], ru
 
 
 class _Validator:
-    def __init__(self, attribute: AttributeContext, rules: Sequence[Rule]) -> None:
+    def __init__(self, attribute: AttributeContext, rules: Sequence[Rule], depth: Depth) -> None:
         self._attribute = attribute
         self._rules = [rule for rule in rules if rule.severity is not Severity.OFF]
-        self._budget = _BUDGET
+        self._depth = depth
+        self._budget = _BUDGETS[depth]
         self._known_problems: dict[tuple[AttributeContext, bool], list[_Problem]] = {}
 
     def fixes(self, violation: Violation) -> Iterator[Fix]:
-        """Yields the candidates that work, each once, with their final applicability."""
+        """Yields the candidates that work, each once."""
         subject = self._attribute.context_of(violation.context.node)
         offered: list[Fix] = []
         for candidate in filter(None, violation.fixes):
+            is_safe = isinstance(candidate, Fix) and candidate.is_safe
+            if self._depth is Depth.ADVICE and not is_safe and any(map(_is_advice, offered)):
+                continue
             if isinstance(candidate, CauseFix):
                 fix = self._validate_at_cause(candidate, subject)
             else:
@@ -96,7 +111,7 @@ class _Validator:
             return None
         distance = _section_distance(self._attribute, cause.placed)
         if distance is None:
-            return self._validate_elsewhere(cause, candidate.fix)
+            return self._validate_elsewhere(cause, candidate.fix) if self._depth is Depth.FULL else None
         subject = AttributeContext(self._attribute.module, cause.placed).context_of(cause.node)
         fix = self._validate(candidate.fix, subject, uses_defaults=True)
         return fix and replace(fix.shifted(distance), place=_place(subject, use))
@@ -110,7 +125,7 @@ class _Validator:
 
         def validate(local: AttributeContext) -> tuple[Fix | None]:
             cause = local.context_of(context.node)
-            return (_Validator(local, self._rules)._validate(candidate, cause, uses_defaults=True),)
+            return (_Validator(local, self._rules, Depth.FULL)._validate(candidate, cause, uses_defaults=True),)
 
         # Each file with a use asks for it, and validating it checks all uses.
         (fix,) = subject.attribute.cached((_Validator, placed.start, candidate, *self._rules), validate)
@@ -128,6 +143,8 @@ class _Validator:
             if verdict is _Verdict.FAILS:
                 return None
             verdicts.add(verdict)
+        if self._depth is Depth.ADVICE:
+            return fix
         is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
         if is_automatic and verdicts != {_Verdict.WORKS}:
             fix = replace(fix, applicability=Applicability.MANUAL)
@@ -207,6 +224,10 @@ class _Validator:
         return problems
 
 
+def _is_advice(fix: Fix) -> bool:
+    return fix.applicability is not Applicability.GUESS
+
+
 def _place(cause: Context, use: Context) -> str:
     """Returns the words that say where a fix of a cause edits. Whoever replaced the underlined code would break it."""
     if cause.attribute.identity != use.attribute.identity:
@@ -276,14 +297,17 @@ def _failures_in_call(argument: AttributeContext) -> Counter[str]:
 
 
 def _section_distance(attribute: AttributeContext, other: PlacedAttribute) -> int | None:
-    """Returns how far the section of another attribute is from an attribute's own, None if it's in another file."""
+    """Returns how far the section of another attribute is from an attribute's own, None if it's in another file.
+
+    That's no dependency, or any edit would invalidate the fix. A cache has to move its edits along with the section.
+    """
     ours = attribute.placed.blocks[0]
     theirs = other.blocks[0]
     if other not in attributes_in(theirs):
         return None  # An override file has replaced it.
     if ours is theirs:
         return 0  # This also holds in a test file, which isn't among the module's files.
-    for tree in attribute.module.files.values():
+    for tree in attribute.module.sources.index.trees.values():
         starts = {section.block: start for section, start in tree.start_of.items()}
         if ours in starts and theirs in starts:
             return starts[theirs] - starts[ours]
