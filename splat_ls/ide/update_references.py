@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from splat_ls.fixes.fix import Applicability, Fix, compatible
@@ -11,7 +11,7 @@ from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_as_number, is_used_by_position
-from splat_ls.lint.attribute_checker import Unchecked, check_guarded
+from splat_ls.lint.attribute_checker import Fixes, Unchecked, check_guarded
 from splat_ls.lint.checker import check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Topic, Violation
@@ -47,14 +47,30 @@ class References:
         return f"Update {number} references to `{self.address}`"
 
     @property
-    def reminder(self) -> str | None:
-        """What the author still has to do after the update. The title says how many references are left."""
-        if self.address.startswith(("data.", "ephemeral.")):
-            return None  # These have no state to move.
-        return (
-            f"If the keys of `{self.address}` have changed, its existing instances need `moved` blocks. "
-            "Otherwise, they're destroyed and created again."
-        )
+    def outcome(self) -> str | None:
+        """What the author has to know after the update, if its title gave no numbers."""
+        if not self.fixed:
+            return f"No reference to `{self.address}` can be updated automatically."
+        if self.fixed == self.total:
+            return reminder(self.address)
+        left = f"Updated {self.fixed} of {self.total} references. The others are left to you."
+        return f"{left} {reminder(self.address) or ''}".strip()
+
+
+def reminder(address: str) -> str | None:
+    """Returns what the author still has to do once the references to a block are updated."""
+    if address.startswith(("data.", "ephemeral.")):
+        return None  # These have no state to move.
+    return (
+        f"If the keys of `{address}` have changed, its existing instances need `moved` blocks. "
+        "Otherwise, they're destroyed and created again."
+    )
+
+
+def reported_references(findings: Iterable[Finding], address: str) -> list[Fix | None]:
+    """Returns the likely repair, or None, of each reference to a block among a file's findings."""
+    uses = (use for finding in findings for use in (finding, *finding.other_uses))
+    return [_repair(use) for use in uses if _is_about(use, address)]
 
 
 def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -> References:
@@ -99,7 +115,7 @@ def has_invalid_for_each(module: Module, address: str) -> bool:
             return True
         if module.by_default.inference(placed).value.type.kind in (Kind.LIST, Kind.TUPLE):
             return True
-        findings, _ = check_guarded(placed, module, RULES, Settings())
+        findings, _ = check_guarded(placed, module, RULES, Settings(), Fixes.NONE)
         return any(finding.severity is Severity.ERROR or Topic.INSTANCES in finding.topics for finding in findings)
     return False
 

@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
 
 from lsprotocol import types
 
-from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, Action, actions, is_wanted
+from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, Action, ModuleFindings, actions, is_wanted
+from splat_ls.ide.update_references import broken_references
 from splat_ls.lint.checker import in_file
+from splat_ls.lint.finding import Finding
 from splat_ls.module.file_names import module_folder
 from splat_ls.module.module import Module
 from splat_ls.server import to_lsp
 from splat_ls.server.file import File, Files, is_editable
 from splat_ls.server.notices import Notices
 from splat_ls.server.to_lsp import capability
-from splat_ls.text.span import Span
+from splat_ls.text.span import Span, TextEdit
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
 from splat_ls.workspace.workspace import Workspace
 
@@ -44,29 +46,54 @@ class CodeActions:
         """
         context = params.context
         # Finding links means listing the repository. That's too slow for the request that follows each cursor move.
-        if context.only or context.trigger_kind is not types.CodeActionTriggerKind.Automatic:
+        is_automatic = not context.only and context.trigger_kind is types.CodeActionTriggerKind.Automatic
+        if not is_automatic:
             self.invalidate()
             self._workspace.all_settings.clear()  # The editor may not have reported a change of the settings.
+        resolvable = capability(self._client, "text_document.code_action.resolve_support.properties") or ()
+        module_findings = partial(self._module_findings, file) if is_automatic and "edit" in resolvable else None
         for range_ in (params.range, *(diagnostic.range for diagnostic in context.diagnostics)):
-            found = self._actions(file, file.mapper.span(range_), context.only or ())
+            found = self._actions(file, file.mapper.span(range_), context.only or (), module_findings)
             if offered := [self._convert(action, file) for action in found if self._can_offer(action)]:
                 return offered
         return []
 
-    def _actions(self, file: File, span: Span, only: Sequence[str]) -> Iterator[Action]:
+    def resolve(self, action: types.CodeAction, file: File, address: str) -> types.CodeAction:
+        """Adds the edits to "Update all references", for the text as it is now. Editors also do that for a preview."""
+        references = broken_references(file.module, address, self._workspace.tests(module_folder(file.path)))
+        edits = references.edits
+        message = references.outcome
+        self.invalidate()
+        if self._shared(edits):
+            edits = {}
+            message = f"{_NOT_PORTABLE}, so nothing was updated."
+        elif not all(is_editable(self._workspace, path) for path in edits):
+            edits = {}
+            message = "This edits an installed module, so nothing was updated."
+        action.edit = self._workspace_edit(edits)
+        action.command = to_lsp.message_command(action.title, message)
+        return action
+
+    def _module_findings(self, file: File) -> dict[str, list[Finding]]:
+        paths = self._workspace.linted_files(module_folder(file.path))
+        return {path: [finding for _, finding in self._files.get(path).findings()] for path in paths}
+
+    def _actions(
+        self, file: File, span: Span, only: Sequence[str], module_findings: ModuleFindings | None
+    ) -> Iterator[Action]:
         """Yields the actions for a span. One that edits a linked file must also be offered in an empty module."""
         # To fix all on save, editors select the whole file.
         findings = in_file(file.findings(selection=span if is_wanted(QUICK_FIX, only) else None))
         tests = self._workspace.tests(module_folder(file.path))
         on_crash = partial(self._notices.add_crash, f"A code action in {file.path} is missing")
         actions_in = partial(actions, file.path, file.tree, span=span, only=only, on_crash=on_crash)
-        found = actions_in(file.module, findings, tests=tests)
+        found = actions_in(file.module, findings, tests=tests, module_findings=module_findings)
         shared = self._shared({path for action in found for path in action.edits})
 
         portable: list[Action] = []
         if file.path in shared:
             findings = tuple(with_portable_fixes(findings, file.tree, self._workspace.settings(file.path)))
-            found = actions_in(file.module, findings, tests=tests)
+            found = actions_in(file.module, findings, tests=tests, module_findings=module_findings)
             portable = actions_in(Module.of({}), findings)
 
         for action in found:
@@ -104,8 +131,15 @@ class CodeActions:
         if action.finding:
             origin = self._files.origin(file.module, action.finding)
             diagnostic = to_lsp.diagnostic(action.finding, file.mapper, origin)
+        if action.unresolved is None or action.disabled:
+            return to_lsp.code_action(action, diagnostic, self._workspace_edit(action.edits), self._client)
+        converted = to_lsp.code_action(action, diagnostic, None, self._client)
+        converted.data = {"uri": file.uri, "address": action.unresolved}
+        return converted
+
+    def _workspace_edit(self, edits: Mapping[str, Sequence[TextEdit]]) -> types.WorkspaceEdit:
         changes = []
-        for path, edits in action.edits.items():
+        for path, own_edits in edits.items():
             document = self._files.get(self._workspace.open_path(path) or path)  # It can be open through another link.
-            changes.append((document.mapper, edits))
-        return to_lsp.code_action(action, diagnostic, to_lsp.workspace_edit(changes, self._client), self._client)
+            changes.append((document.mapper, own_edits))
+        return to_lsp.workspace_edit(changes, self._client)

@@ -1,0 +1,94 @@
+"""After a cursor move, "Update all references" has no edits yet. The editor asks for them when it's chosen."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.server.editor import LITERALS, Editor
+from tests.support.terraform import write
+
+AUTOMATIC = 2
+RESOLVING = {"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit"]}}}
+TITLE = "Update all references to `aws_eip.a`"
+BLOCK = 'resource "aws_eip" "a" { for_each = toset(["a", "b"]) }\n'
+IDS = 'output "ids" { value = aws_eip.a[*].id }\n'
+IPS = 'output "ips" { value = aws_eip.a[*].public_ip }\n'
+AMBIGUOUS = 'output "one" { value = jsonencode({ Resource = aws_eip.a.id }) }\n'
+
+
+@pytest.fixture
+def editor(tmp_path):
+    return Editor(tmp_path, text_document=RESOLVING)
+
+
+def updates(file, at=0, trigger=AUTOMATIC):
+    return [action for action in file.actions(at, triggerKind=trigger) if action["title"].startswith("Update ")]
+
+
+def test_edits_are_those_of_an_explicit_request(editor, tmp_path):
+    write(tmp_path, {"outputs.tf": IPS})
+    file = editor.open("main.tf", BLOCK + IDS)
+    (offered,) = updates(file)
+    assert (offered["title"], offered.get("edit")) == (TITLE, None)
+    file.edit((0, 0, "# The edits are for the latest text.\n"))
+    resolved = editor.ask("codeAction/resolve", offered)
+    (explicit,) = updates(file, file.text.index("resource"), trigger=1)
+    assert explicit["title"] == "Update all 2 references to `aws_eip.a`"
+    assert resolved["edit"] == explicit["edit"]
+    assert resolved["command"]["arguments"] == explicit["command"]["arguments"]
+    assert editor.can["codeActionProvider"]["resolveProvider"]
+
+
+def test_client_that_cannot_resolve_gets_the_edits_at_once(tmp_path):
+    file = Editor(tmp_path).open("main.tf", BLOCK + IDS + IPS)
+    (action,) = updates(file)
+    assert "values(aws_eip.a)[*].public_ip" in file.after(action)
+
+
+@pytest.mark.parametrize(
+    ("text", "cursor", "is_offered"),
+    [
+        (BLOCK + IDS, "resource", True),
+        (BLOCK + IDS + IPS, "[*].id", True),
+        (BLOCK + IDS, "[*].id", False),
+        (BLOCK + IDS + AMBIGUOUS, "a.id", False),
+        (BLOCK + 'output "c" { value = aws_eip.a["unheard-of"].id }\n', "resource", False),
+        (BLOCK, "resource", False),
+        (BLOCK.replace('toset(["a", "b"])', '["a", "b"]') + IDS + IPS, "resource", False),
+    ],
+)
+def test_where_it_is_offered(editor, text, cursor, is_offered):
+    assert bool(updates(editor.open("main.tf", text), text.index(cursor))) is is_offered
+
+
+def test_message_says_what_is_left(editor):
+    (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS + AMBIGUOUS))
+    (message,) = editor.ask("codeAction/resolve", offered)["command"]["arguments"]
+    assert message.startswith("Updated 2 of 3 references. The others are left to you. If the keys of")
+
+
+def test_message_says_if_nothing_is_updated(editor):
+    file = editor.open("main.tf", BLOCK + IDS + AMBIGUOUS)
+    (offered,) = updates(file)
+    file.replace(IDS, "")
+    resolved = editor.ask("codeAction/resolve", offered)
+    assert resolved["edit"] == {"changes": {}}
+    assert resolved["command"]["arguments"] == ["No reference to `aws_eip.a` can be updated automatically."]
+
+
+def test_file_that_has_been_linked_since_is_not_edited(editor, tmp_path):
+    write(tmp_path, {".git/HEAD": "", "a/main.tf": BLOCK + IDS, "a/ips.tf": IPS, "b/main.tf": ""})
+    (offered,) = updates(editor.open("a/main.tf", BLOCK + IDS))
+    (tmp_path / "b/ips.tf").symlink_to(tmp_path / "a/ips.tf")
+    resolved = editor.ask("codeAction/resolve", offered)
+    assert resolved["edit"] == {"changes": {}}
+    assert "linked file" in resolved["command"]["arguments"][0]
+
+
+@pytest.mark.parametrize("data", [None, 1, {"uri": "file:///closed.tf", "address": "aws_eip.a"}])
+def test_other_actions_come_back_unchanged(editor, data):
+    text = BLOCK + IDS
+    action = editor.open("main.tf", text).actions(text.index("[*]"))[0]
+    resolved = editor.ask("codeAction/resolve", {**action, "data": data})
+    assert (resolved["title"], resolved["edit"]) == (action["title"], action["edit"])
+    assert "diagnostics" not in resolved, "VS Code refuses one without a message"
