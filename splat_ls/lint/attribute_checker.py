@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
+from functools import partial
 from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite
@@ -74,7 +75,10 @@ def check_guarded(
         if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:  # The engines still parse it.
             return [], None
         attribute = AttributeContext.of(module, placed)
-        findings = check_attribute(attribute, rules, settings, fixes, within, depth)
+        if depth is Depth.ADVICE and fixes is Fixes.AT_USES and within is None:
+            findings = advised_findings(attribute, rules, settings)
+        else:
+            findings = check_attribute(attribute, rules, settings, fixes, within, depth)
         if attribute.inference.is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
@@ -85,6 +89,22 @@ def check_guarded(
         # The error's own text may quote a secret.
         reason = f"This value isn't checked because of an internal error ({type(error).__name__})"
         return [], Unchecked(placed.start, reason, crash=error)
+
+
+def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], settings: Settings) -> list[Finding]:
+    """Returns the findings of an attribute, with the fixes that their messages need. Diagnostics and hovers share them.
+
+    Only failing attributes are cached. The others are quick to check, and each entry slows down each keystroke.
+    """
+    check = partial(check_attribute, rules=rules, settings=settings, fixes=Fixes.AT_USES, depth=Depth.ADVICE)
+    if not attribute.inference.failures or attribute.owner is None:  # The module doesn't see the edits of a test file.
+        return check(attribute)
+
+    def relative_to_name(fresh: AttributeContext) -> list[Finding]:
+        return [finding.shifted(-fresh.placed.start) for finding in check(fresh)]  # A local can move in its block.
+
+    key = advised_findings, frozenset(settings.rules.items()), settings.unselected, *rules
+    return [finding.shifted(attribute.placed.start) for finding in attribute.cached(key, relative_to_name)]
 
 
 def check_attribute(

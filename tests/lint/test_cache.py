@@ -7,6 +7,7 @@ import re
 
 import pytest
 
+from splat_ls.ide.hover import hover
 from splat_ls.lint.cache import FindingCache
 from splat_ls.lint.checker import check_once, in_file
 from splat_ls.lint.rule import Rule
@@ -229,3 +230,17 @@ def test_distant_readers_are_only_checked_for_a_menu():
     assert len(recorder.checked) < len(readers)
     ((selected, _),) = published(workspace, cache, selection=advised.span)
     assert [fix.replacement for fix in selected.fixes] == ["{ for k, o in terraform_data.a : k => o.id }"]
+
+
+def test_hover_reads_the_cached_findings(monkeypatch):
+    text = MODULE + "locals { both = [var.hosts[*].name, var.hosts[*].nmae] }\n"
+    workspace = workspace_of({"main.tf": text})
+    path = ROOT + "main.tf"
+    recorder = Recorder()
+    rules = [*RULES, recorder]
+    monkeypatch.setattr("splat_ls.ide.explain.mistake.RULES", rules)
+    published(workspace, FindingCache(rules))
+    recorder.checked.clear()
+    hovers = [hover(workspace.tree(path), workspace.module(path), text.index(code)) for code in ("*].name", "*].nmae")]
+    assert [each.explanation.is_mistake for each in hovers] == [False, True]
+    assert recorder.checked == []

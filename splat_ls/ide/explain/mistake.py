@@ -11,12 +11,14 @@ from splat_ls.diagnose.null_defaults import may_splat_null
 from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
-from splat_ls.lint.attribute_checker import check_attribute
+from splat_ls.lint.attribute_checker import advised_findings, check_attribute
+from splat_ls.lint.checker import same_finding
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Category, Topic
 from splat_ls.lint.settings import Settings, Severity
+from splat_ls.lint.validation.validate_fix import Depth
 from splat_ls.rules import RULES
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
@@ -93,8 +95,18 @@ def failures_in(context: Context) -> list[ErrorSite]:
 
 def _findings(context: Context) -> Sequence[Finding]:
     """Returns the findings that touch a node. Code still fails if its rule is off, so settings don't count."""
-    within = context.span() if context.consumer else None  # A long value is underlined at its name.
-    return check_attribute(context.attribute, RULES, Settings(), within=within)
+    findings = advised_findings(context.attribute, RULES, Settings())
+    if not context.consumer:
+        return findings  # A long value is underlined at its name.
+    return [finding for finding in findings if finding.span.touches(context.span())]
+
+
+def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
+    """Adds the fix of a cause, which is only validated for the use that's shown."""
+    if finding.cause is None or not finding.cause.has_repair:
+        return finding
+    repaired = check_attribute(attribute, RULES, Settings(), within=finding.span, depth=Depth.ADVICE)
+    return same_finding(finding, among=repaired)
 
 
 def _makes_fail(site: ErrorSite, context: Context) -> bool:
@@ -108,6 +120,7 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
 
 def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
+    finding = _with_repair(subject.attribute, finding)
     sentence = finding.message
     maps = [splat for splat in splats(subject) if splat.role is Role.MAP]
     if maps and Topic.SOURCE in finding.topics and finding.category is Category.MISTAKE:
