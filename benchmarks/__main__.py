@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from benchmarks import check, comparison, inputs, server
+from benchmarks import check, comparison, inputs, server, with_findings
 from benchmarks.process import install
 
 
@@ -25,6 +25,7 @@ def main() -> None:
             inputs.one_file(generated.parent, lines=round(50_000 * scale))
             files = [path.resolve() for path in (options.file, generated) if path]
             _print_table(server.typing(files, scale))
+            _print_table(with_findings.waits(folder / "findings", scale, options.other_version))
             if options.callers:
                 root, file = options.callers
                 _print_table(server.callers((root / file).resolve(), root.resolve(), scale))
@@ -39,7 +40,12 @@ def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description=__doc__)
     add = parser.add_argument
     add("--repository", type=Path, nargs="+", action="extend", default=[], help="folders to time `check` and tflint in")
-    add("--other-version", type=Path, metavar="PROGRAM", help="another splat-ls to time in those folders")
+    add(
+        "--other-version",
+        type=Path,
+        metavar="PROGRAM",
+        help="another splat-ls to time in those folders, and in files with findings",
+    )
     add("--file", type=Path, help="a real file to time keystrokes in; it isn't changed")
     add(
         "--callers", type=Path, nargs=2, metavar=("ROOT", "FILE"), help="a repository, and a shared module's file in it"

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import json
-import os
 import subprocess
+from collections.abc import Sequence
 from pathlib import Path
 from queue import Queue
 from threading import Thread
@@ -17,8 +17,8 @@ from benchmarks.process import SPLAT_LS
 class Client:
     """An editor with one file."""
 
-    def __init__(self, path: Path, root: Path) -> None:
-        command = [*SPLAT_LS, "serve"]
+    def __init__(self, path: Path, root: Path, program: Sequence[str] = SPLAT_LS) -> None:
+        command = [*program, "serve"]
         self._process = subprocess.Popen(command, cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._path = path
         self._root = root
@@ -38,9 +38,16 @@ class Client:
 
     def open(self) -> None:
         """Initializes the server, opens the file and waits for its findings."""
+        capabilities = {
+            "publishDiagnostics": {"relatedInformation": True},
+            "codeAction": {
+                "codeActionLiteralSupport": {"codeActionKind": {"valueSet": ["quickfix"]}},
+                "resolveSupport": {"properties": ["edit"]},
+            },
+        }
         params = {
             "rootUri": self._root.as_uri(),
-            "capabilities": {"textDocument": {"publishDiagnostics": {"relatedInformation": True}}},
+            "capabilities": {"textDocument": capabilities},
             "initializationOptions": {"diagnostics": {"delay": 0}},
         }
         self._request("initialize", params)
@@ -66,6 +73,13 @@ class Client:
         self._request("textDocument/hover", params)
         return perf_counter() - begun
 
+    def move_cursor(self, line: int, column: int) -> None:
+        """Asks for code actions, as VS Code does for its light bulb."""
+        position = {"line": line, "character": column}
+        context = {"diagnostics": [], "triggerKind": 2}
+        params = {"textDocument": self._document, "range": {"start": position, "end": position}, "context": context}
+        self._request("textDocument/codeAction", params)
+
     def wait_until_idle(self) -> None:
         before = None
         while (now := self.cpu_seconds) != before:
@@ -74,9 +88,8 @@ class Client:
 
     @property
     def cpu_seconds(self) -> float:
-        fields = Path(f"/proc/{self._process.pid}/stat").read_text("utf-8").rpartition(")")[2].split()
-        user_ticks, system_ticks = fields[11:13]
-        return (int(user_ticks) + int(system_ticks)) / os.sysconf("SC_CLK_TCK")
+        threads = Path(f"/proc/{self._process.pid}/task").glob("*/schedstat")
+        return sum(int(path.read_text("utf-8").split()[0]) for path in threads) / 1e9
 
     @property
     def peak_megabytes(self) -> float:
