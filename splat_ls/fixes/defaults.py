@@ -5,26 +5,25 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Fix, proven
-from splat_ls.fixes.replace import element_name, replace_node, with_replaced, without_brackets
+from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import parameter_for
-from splat_ls.semantic.references import BlockReference, canonical, prefix
+from splat_ls.semantic.references import BlockReference
 from splat_ls.semantic.splats import Splat, plain_splat
-from splat_ls.syntax.nodes import Binary, Call, IndexStep, ObjectItem, Template, Traversal, Tuple, Unary, walk
-from splat_ls.text.span import Span
+from splat_ls.syntax.nodes import Binary, Call, IndexStep, Traversal, Tuple, Unary
 
 
 def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     """Yields the candidates for `x[0].id` that also work if the block has no instance."""
     context = reference.context
-    is_optional = is_switch(context.module, reference.block)
-    every = f"{reference.block_code}[*]{reference.steps_code(skip=_key_length(reference))}"
     if context.is_in_string or refuses_null(context):
-        if is_optional:
-            yield _if_instance_exists(reference)
-    elif is_optional and context.is_alone_in_brackets:
+        return
+    is_optional = is_switch(context.module, reference.block)
+    key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1  # Then the block is the instance.
+    every = f"{reference.block_code}[*]{reference.steps_code(skip=key_length)}"
+    if is_optional and context.is_alone_in_brackets:
         yield proven(without_brackets(context, every))
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
         return  # Nobody means `[null, "a"]` by `[x[0].id, "a"]`, and operators and steps fail for null, too.
@@ -70,38 +69,3 @@ def refuses_null(context: Context) -> bool:
         return True  # Their signatures allow null, but `%s` doesn't.
     parameter = parameter_for(context)
     return parameter is not None and not parameter.takes_null
-
-
-def _key_length(reference: BlockReference) -> int:
-    """Returns how many steps lead from a block to its instance. With `enabled`, the block is the instance."""
-    return 0 if reference.block.repetition is Repetition.ENABLED else 1
-
-
-def _if_instance_exists(reference: BlockReference) -> Fix | None:
-    """Returns the fix that only builds a string, or calls a function, for an instance: `[for o in x : upper(o.id)]`."""
-    whole = reference.context.outer.parent
-    if not isinstance(whole.node, Call | Template):
-        return None
-    name = element_name(whole)
-    body = with_replaced(whole, dict.fromkeys(_spans_of_instance(whole, reference), name))
-
-    instances = reference.block_code
-    if reference.block.repetition is Repetition.ENABLED:
-        instances += "[*]"
-    loop = f"[for {name} in {instances} : {body}]"
-    if whole.is_alone_in_brackets:
-        return replace_node(whole.outer.parent, loop)
-    if whole.consumer is None or isinstance(whole.consumer, ObjectItem):
-        return replace_node(whole, f"one({loop})")
-    return None  # Other consumers may not take null.
-
-
-def _spans_of_instance(whole: Context, reference: BlockReference) -> Iterator[Span]:
-    """Yields the span of each `x[0]` in `"${x[0].host}:${x[0].port}"`."""
-    length = reference.at + _key_length(reference)
-    instance = canonical(whole.module, prefix(reference.node, length))
-    for node in walk(whole.node):
-        if isinstance(node, Traversal) and len(node.steps) >= length:
-            start = prefix(node, length)
-            if canonical(whole.module, start) == instance:
-                yield whole.span(start)

@@ -37,7 +37,7 @@ def advice_only(fixes: Sequence[Fix], attribute: AttributeContext) -> Iterator[F
     for fix in fixes:
         if has_tfvars and _has_new_name(fix):
             continue
-        is_automatic = fix.applicability in (Applicability.SAFE, Applicability.UNSAFE, Applicability.UPDATE)
+        is_automatic = fix.is_safe or fix.applicability.is_automatic
         yield replace(fix, applicability=Applicability.MANUAL) if is_automatic else fix
 
 

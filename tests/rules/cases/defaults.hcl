@@ -145,14 +145,6 @@ locals { a = element(terraform_data.off[*].id, 1) }
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : format("id-%s", o.id)])` for the whole call
-
-locals { a = { label = "${var.name}-${terraform_data.off[0].id}" } }
-#>                                    ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : "${var.name}-${o.id}"])` for the whole string
-
-locals { a = "%{if true}${terraform_data.off[0].id}%{endif}" }
-#>                        ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### A module's output that's null
 module "child" {
@@ -322,32 +314,12 @@ locals { a = var.pools[*].taints.*.key[*] }
 #> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
 
-### A string that's only built if the instance exists
-locals { a = "${terraform_data.off[0].id}:${var.host.port}" }
-#>              ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.off : "${o.id}:${var.host.port}"])` for the whole string
-
+### A disabled block in a string
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = "id-${terraform_data.dark.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one([for o in terraform_data.dark[*] : "id-${o.id}"])` for the whole string
-
-### No loop builds the string for several instances, in a heredoc, or among other elements
-resource "terraform_data" "few" { count = var.off ? 3 : 0 }
-locals { a = "id-${terraform_data.few[0].id}" }
-#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-
-locals {
-  a = <<-EOT
-    id = ${terraform_data.off[0].id}
-#>         ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-  EOT
-}
-
-locals { a = ["id-${terraform_data.off[0].id}", "b"] }
-#>                  ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### A number that the variable's own validation rejects is never planned either
 variable "n" {
