@@ -187,7 +187,7 @@ function* list(view: EditorView): Generator<HTMLElement> {
 
 /** Returns a message without the replacement at its end, which has a button. */
 function withoutReplacement(message: string): Children {
-  return inline(message.replace(/: use `[^`]*`$/, ""));
+  return inline(message.replace(/: use `.*$/, ""));
 }
 
 // ------------------------------------------------------------------------------------ the elements

@@ -15,9 +15,10 @@ from itertools import islice
 from typing import Final, NamedTuple
 
 from splat_ls.diagnose.error_site import error_sites
-from splat_ls.diagnose.messages import as_code, attribute_name
+from splat_ls.diagnose.messages import attribute_name
 from splat_ls.diagnose.type_errors import is_intended
 from splat_ls.fixes.fix import Applicability, CauseFix, Fix
+from splat_ls.fixes.place import with_place
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.applicability import judged
@@ -114,7 +115,7 @@ class _Validator:
             return self._validate_elsewhere(cause, candidate.fix) if self._depth is Depth.FULL else None
         subject = AttributeContext(self._attribute.module, cause.placed).context_of(cause.node)
         fix = self._validate(candidate.fix, subject, uses_defaults=True)
-        return fix and replace(fix.shifted(distance), place=_place(subject, use))
+        return fix and _with_place_of_cause(fix.shifted(distance), subject, use)
 
     def _validate_elsewhere(self, context: Context, candidate: Fix) -> Fix | None:
         """Validates the fix of a local in another file."""
@@ -145,8 +146,7 @@ class _Validator:
             verdicts.add(verdict)
         if self._depth is Depth.ADVICE:
             return fix
-        is_automatic = fix.applicability in (Applicability.UNSAFE, Applicability.UPDATE)
-        if is_automatic and verdicts != {_Verdict.WORKS}:
+        if fix.applicability.is_automatic and verdicts != {_Verdict.WORKS}:
             fix = replace(fix, applicability=Applicability.MANUAL)
         return judged(fix, trial)
 
@@ -228,15 +228,10 @@ def _is_advice(fix: Fix) -> bool:
     return fix.applicability is not Applicability.GUESS
 
 
-def _place(cause: Context, use: Context) -> str:
-    """Returns the words that say where a fix of a cause edits. Whoever replaced the underlined code would break it."""
+def _with_place_of_cause(fix: Fix, cause: Context, use: Context) -> Fix:
     if cause.attribute.identity != use.attribute.identity:
-        return f"in {attribute_name(cause)}"
-    if use.unwrapped.node is cause.unwrapped.node:
-        return ""
-    if cause.contains(use):
-        return "for the whole loop" if isinstance(cause.node, For) else ""  # It swaps the loop's variables.
-    return f"instead of {as_code(cause.text)}"
+        return replace(fix, place=f"in {attribute_name(cause)}")
+    return with_place(fix, use)
 
 
 def _is_list_in_for_each(subject: Context) -> bool:
