@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
 from typing import Final
@@ -21,6 +21,8 @@ from splat_ls.value.guard import GuardKind
 from splat_ls.value.value import Tristate
 
 _EVALUATED_BLOCKS: Final = frozenset({"check", "data", "ephemeral", "locals", "module", "output", "resource"})
+_MAX_CALLS: Final = 25
+"""Each instance of a call takes an evaluation of its whole module, and nested calls multiply them."""
 
 
 class Evidence(Enum):
@@ -44,41 +46,49 @@ class InnerFailure:
 
     attribute: InnerAttribute
     site: ErrorSite
+    is_certain: bool
+    """Whether it's definitely reached, and so are the calls that lead there."""
 
     @property
     def in_called_module(self) -> InnerFailure:
-        return InnerFailure(self.attribute.in_called_module, self.site)
+        return replace(self, attribute=self.attribute.in_called_module)
 
     def behind(self, call: CallStep) -> InnerFailure:
-        return InnerFailure(self.attribute.behind(call), self.site)
+        return replace(self, attribute=self.attribute.behind(call))
 
     def recurs_from(self, module: Module) -> Failure | None:
         """Returns the same failure with the values that a variant of the outermost module gives the attribute."""
         return self.site.recurs_in(self.attribute.evaluated_from(module))
 
 
-def failures_in_call(source: AttributeContext, evidence: Evidence) -> list[InnerFailure]:
+def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int = _MAX_CALLS) -> list[InnerFailure]:
     """Returns the failures in the module that a `source` names, and in those that it calls.
 
-    `source` is evaluated for a plan. The path of each failure starts with this call.
+    `source` is evaluated for a plan. The path of each failure starts with this call. `budget` is how many instances of
+    calls may be evaluated one by one.
     """
     child = source.child
     if child is None or source.called is None:
         return []
+    calls = _instances(source, budget)
+    inner_budget = budget // len(calls)
     found: list[InnerFailure] = []
-    for call in _instances(source, evidence):
-        find = partial(_failures, child, call.called_by(source.module), evidence)
-        found += [failure.behind(call) for failure in call.shared(source.module, (_failures, evidence), find)]
+    for call in calls:
+        find = partial(_failures, child, call.called_by(source.module), evidence, inner_budget)
+        failures = call.shared(source.module, (_failures, evidence, inner_budget), find)
+        found += [failure.behind(call) for failure in failures]
+    if source.reach is not Tristate.YES:
+        found = [replace(each, is_certain=False) for each in found if each.site.failure.kind.is_about_type]
     return _distinct(found)
 
 
-def _instances(source: AttributeContext, evidence: Evidence) -> list[CallStep]:
-    """Returns the instances of a call that have arguments of their own, or else the call as a whole."""
+def _instances(source: AttributeContext, budget: int) -> list[CallStep]:
+    """Returns the instances of a call if they have arguments of their own, or else the call as a whole."""
     block = source.placed.blocks[0]
     instances = source.module.known_instances(source.placed)
-    if instances and any(map(instances[0].is_read_by, attributes_in(block))):
+    if 0 < len(instances) <= budget and any(map(instances[0].is_read_by, attributes_in(block))):
         return [CallStep(block, instance.keys) for instance in instances]
-    return [CallStep(block)] if _is_reached(source, evidence) else []
+    return [CallStep(block)]
 
 
 def _is_reached(attribute: AttributeContext, evidence: Evidence) -> bool:
@@ -87,7 +97,7 @@ def _is_reached(attribute: AttributeContext, evidence: Evidence) -> bool:
     return attribute.reach is not Tristate.NO
 
 
-def _failures(child: Module, called: Module, evidence: Evidence) -> list[InnerFailure]:
+def _failures(child: Module, called: Module, evidence: Evidence, budget: int) -> list[InnerFailure]:
     """Returns the failures in `called`, which is `child` with the arguments of a call."""
     found: list[InnerFailure] = []
     for attributes in _attributes_by_instances(child):
@@ -96,10 +106,10 @@ def _failures(child: Module, called: Module, evidence: Evidence) -> list[InnerFa
         for placed in attributes:
             attribute = AttributeContext(called, placed)
             if _is_source(placed):
-                found += failures_in_call(attribute, evidence) if attribute.reach is Tristate.YES else []
+                found += failures_in_call(attribute, evidence, budget)
             else:
                 sites = [site for site in error_sites(attribute) if _counts(site, evidence)]
-                found += [InnerFailure(InnerAttribute(placed), site) for site in sites]
+                found += [InnerFailure(InnerAttribute(placed), site, site.failure.is_certain) for site in sites]
     return _distinct(found)
 
 

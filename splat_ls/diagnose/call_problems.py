@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 
+from splat_ls.diagnose.blame import culprits
 from splat_ls.diagnose.call_failures import Evidence, InnerFailure, failures_in_call
-from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.diagnose.default_errors import is_absence, is_switched_off, is_text_for_number
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.value_source import Source, weaker_variables
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.syntax.items import Block, attributes_in
 from splat_ls.syntax.nodes import AttributeStep, IndexStep
-from splat_ls.value.equality import are_equal
 from splat_ls.value.failure import FailureKind
 
 
@@ -23,10 +22,18 @@ class CallProblem:
     """A failure in a called module. Its path starts with the call."""
 
     failure: InnerFailure
-    argument: str
-    """The argument that's to blame, or `source` if it's the lack of one."""
-    missing: str | None = None
-    """For `source`, a variable that the call has to set."""
+    variable: str
+    """The name of the variable that's to blame."""
+
+    @property
+    def is_missing(self) -> bool:
+        """Whether the call doesn't set that variable."""
+        return self.failure.attribute.calls[0].block.attribute(self.variable) is None
+
+    @property
+    def argument(self) -> str:
+        """The name of the argument that gets the finding."""
+        return "source" if self.is_missing else self.variable
 
     @property
     def lacks_value(self) -> bool:
@@ -56,7 +63,10 @@ def is_wrong_splat_for_any_input(problem: CallProblem, argument: AttributeContex
 
 
 def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
-    source = AttributeContext(caller.by_default, _argument(call, "source"))
+    placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
+    if placed is None:
+        return  # It's an override.
+    source = AttributeContext(caller.by_default, placed)
     child = source.child
     if child is None or not source.is_surely_evaluated:
         return
@@ -68,13 +78,10 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
         values = _failing_values(failure, caller, evidence)
         if values is None:
             continue
-        problem = _blamed(failure, values, child, evidence)
-        if problem and (failure.site.failure.is_certain or problem.argument in splats):
-            yield problem
-
-
-def _argument(call: Block, name: str) -> PlacedAttribute:
-    return next(placed for placed in attributes_in(call) if placed.attribute.name == name)
+        for variable in culprits(failure, values, child, evidence):
+            if failure.is_certain or variable in splats:
+                yield CallProblem(failure, variable)
+                break
 
 
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
@@ -136,39 +143,3 @@ def _is_null_list_or_splat(site: ErrorSite) -> bool:
     if site.provenance:
         return True
     return site.failure.actual.is_collection and not isinstance(site.step, AttributeStep | IndexStep)
-
-
-def _blamed(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> CallProblem | None:
-    """Blames the argument that gives the failing value, or else one that leads there, or else a missing one."""
-    call = failure.attribute.calls[0]
-    in_child = failure.in_called_module
-    names = _variables_read(in_child.attribute, child)
-    passed = [placed.attribute.name for placed in attributes_in(call.block) if placed.attribute.name in names]
-    without = {name: in_child.recurs_from(call.called_by(caller, unknown=name)) for name in passed}
-
-    for name in passed:
-        if without[name] is None and _differs_from_default(call, caller, child, name):
-            return CallProblem(failure, name)
-    for name in passed:
-        # `with_gateway = true` reaches `element(var.ranges, 0)`, which fails with or without it.
-        if not evidence.accepts(without[name]) and _differs_from_default(call, caller, child, name):
-            return CallProblem(failure, name)
-    for name in passed:
-        if without[name] is None:
-            return CallProblem(failure, name)  # `ranges = []`, as by default.
-    for name in sorted(names.difference(passed)):
-        if in_child.recurs_from(call.called_by(caller, unknown=name)) is None:
-            return CallProblem(failure, "source", missing=name)
-    return None
-
-
-def _variables_read(attribute: InnerAttribute, module: Module) -> set[str]:
-    """Returns the names of a module's variables that an attribute can depend on, maybe through a call."""
-    readers: Sequence[PlacedAttribute] = [attribute.placed]
-    if attribute.calls:
-        readers = list(attributes_in(attribute.calls[0].block))
-    return {variable.removeprefix("var.") for placed in readers for variable in module.variables_read(placed)}
-
-
-def _differs_from_default(call: CallStep, caller: Module, child: Module, name: str) -> bool:
-    return not are_equal(call.called_by(caller).value(f"var.{name}"), child.by_default.value(f"var.{name}"))

@@ -66,7 +66,7 @@ def is_text_for_number(site: ErrorSite) -> bool:
     """Returns whether a number is text such as `"your-project-number"`, but not `i + 1` with a map's key as `i`."""
     failure = site.failure
     is_text = failure.expected == NUMBER and failure.actual.type.kind is Kind.STRING
-    return is_text and not binding_iteration(site.context)
+    return is_text and not site.provenance and not binding_iteration(site.context)
 
 
 def is_switched_off(site: ErrorSite) -> bool:

@@ -150,7 +150,7 @@ class ErrorSite:
 
 def error_sites(attribute: AttributeContext) -> list[ErrorSite]:
     """Returns all failures of an attribute."""
-    if attribute.takes_addresses:
+    if attribute.takes_addresses or attribute.is_in_unused_connection:
         return []
     return [ErrorSite(attribute, failure) for failure in attribute.failures]
 

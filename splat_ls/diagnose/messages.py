@@ -36,7 +36,7 @@ from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
 from splat_ls.value.unify import unify
-from splat_ls.value.value import Tristate, Value
+from splat_ls.value.value import Nullness, Tristate, Value
 
 _MAX_CODE: Final = 40
 _COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
@@ -80,7 +80,7 @@ def as_clause(sentence: str) -> str:
 def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
     sentence = _describe_operation(site)
-    return f"{sentence} in some instances" if site.failure.is_in_some_instances else sentence
+    return f"In some instances, {as_clause(sentence)}" if site.failure.is_in_some_instances else sentence
 
 
 def _describe_operation(site: ErrorSite) -> str:
@@ -102,7 +102,7 @@ def _describe_operation(site: ErrorSite) -> str:
         case FailureKind.EMPTY, _:
             return f"{operand} is empty"
         case FailureKind.NULL, _:
-            return _describe_null(site.context)
+            return _describe_null(site)
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
         case _, Call(name="one"):
@@ -165,11 +165,14 @@ def _describe_count(call: Call) -> str:
     return f"`{call.name}` takes {at_least}{needed} {noun}, not {len(call.arguments)}"
 
 
-def _describe_null(null: Context) -> str:
+def _describe_null(site: ErrorSite) -> str:
     """Returns the sentence for an operand that's null, or has a null element."""
+    null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        return f"{operand} contains null" if null.value().members else f"{operand} is null"
+        value = null.value()  # It covers all instances and iterations, so it can have members and be null too.
+        is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
+        return f"{operand} is null" if is_null else f"{operand} contains null"
     if null.is_in_string:
         return "Can't insert null into a string"
     while isinstance(null.consumer, Conditional) and null.consumer.condition is not null.outer.node:
@@ -199,7 +202,8 @@ def _describe_step(site: ErrorSite) -> str:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
-    if failure.actual.length == 0 and (subject or not site.name):
+    is_one_of_several = site.name and failure.is_in_some_instances  # `each.value.size` with `b = {}`
+    if failure.actual.length == 0 and (subject or not site.name) and not is_one_of_several:
         return f"{subject or 'Each element'} is empty"
     if subject and not site.name and not short_code(step_code):
         return f"{subject} has no such {'key' if failure.actual.is_map else 'index'}"

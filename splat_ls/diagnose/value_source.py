@@ -41,12 +41,13 @@ def source_of(module: Module, variable: str) -> Source:
     return _source_of_default(module.by_default.value(variable))
 
 
-def has_default_in_plan(module: Module, variable: str) -> bool:
-    """Returns whether a variable has a default that no tfvars file of the plan replaces."""
-    declaration = module.declaration(variable)
-    if declaration is None or "default" not in declaration.arguments:
+def reads_only_defaults(attribute: AttributeContext) -> bool:
+    """Returns whether an attribute reads a variable with a default, and none that a tfvars file sets."""
+    module = attribute.module
+    variables = module.variables_read(attribute.placed)
+    if any(module.declaration(tfvars_address(variable)) for variable in variables):
         return False
-    return module.declaration(tfvars_address(variable)) is None
+    return any("default" in declaration.arguments for declaration in map(module.declaration, variables) if declaration)
 
 
 def is_set_by_environment(module: Module, variable: str) -> bool:

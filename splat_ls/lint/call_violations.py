@@ -18,8 +18,8 @@ def call_violation(problem: CallProblem, argument: AttributeContext, severity: S
     """Returns the violation for a failure in the module that an argument is to blame for."""
     address = as_code(problem.failure.attribute.in_called_module.address)
     reason = as_clause(describe(problem.failure.site))
-    if problem.missing:
-        message = f"Without {as_code(problem.missing)}, the module's {address} fails: {reason}"
+    if problem.is_missing:
+        message = f"Without {as_code(problem.variable)}, the module's {address} fails: {reason}"
     else:
         message = f"This makes the module's {address} fail: {reason}"
     return _violation(argument, message, severity)

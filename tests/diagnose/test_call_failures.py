@@ -87,3 +87,14 @@ def test_the_declared_attribute_of_a_secret_is_named():
     files["m/main.tf"] = 'variable "subnet" { type = object({ port = list(number) }) }\n'
     ((_, finding),) = findings_of(files)
     assert finding.message == "`subnet` needs `port` to be a list, not a number"
+
+
+def test_nested_calls_with_a_million_instances():
+    def calls(source):
+        return f'module "m" {{\nsource = "{source}"\ncount = 10\nsubnet = [var.subnet, count.index]\n}}\n'
+
+    files = files_with(calls("../m1"))
+    for level in range(1, 6):
+        files[f"m{level}/main.tf"] = 'variable "subnet" {}\n' + calls(f"../m{level + 1}")
+    files["m6/main.tf"] = 'variable "subnet" {}\nlocals { a = "id-${var.subnet[0][0][0][0][0][0]}" }\n'
+    assert reported(files).endswith(f"module.m.local.a` fail: {IN_STRING}")

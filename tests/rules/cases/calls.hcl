@@ -473,3 +473,76 @@ module "child" {
 #- child/main.tf
 variable "ids" { type = list(string) }
 output "id" { value = upper(var.ids) }
+
+### Several arguments lead to the failure
+module "child" {
+  source     = "./child"
+  azs        = ["a", "b"]
+  create_nat = false
+#>             ^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `values(terraform_data.nat)` is empty
+}
+#- child/main.tf
+variable "azs" { default = ["a"] }
+variable "create_nat" { default = true }
+resource "terraform_data" "nat" { for_each = toset([for az in var.azs : az if var.create_nat]) }
+output "id" { value = values(terraform_data.nat)[0].id }
+
+module "child" {
+  source = "./child"
+  name   = "web"
+  rules  = { a = { port = 80 }, b = { prot = 80 } }
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `terraform_data.rule` fail: in some instances, `each.value` has no `port`
+}
+#- child/main.tf
+variable "name" {}
+variable "rules" {}
+resource "terraform_data" "rule" {
+  for_each = { for key, rule in var.rules : "${var.name}-${key}" => rule }
+  input    = each.value.port
+}
+
+module "child" {
+  source = "./child"
+#>         ^^^^^^^^^ warning fails-by-default: Without `subnet`, the module's `terraform_data.this` fails: `var.subnet` is null
+  name   = "web"
+}
+#- child/main.tf
+variable "name" {}
+variable "subnet" { default = null }
+resource "terraform_data" "this" {
+  for_each = toset([var.name])
+  input    = "${each.key}-${var.subnet}"
+}
+
+### One argument breaks the module in two ways
+module "child" {
+  source = "./child"
+  ids    = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.last` fail: `var.ids` has no `[3]`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.name` fail: `upper` takes a string, not a list
+}
+#- child/main.tf
+variable "ids" {}
+output "last" { value = var.ids[3] }
+output "name" { value = upper(var.ids) }
+
+### A splat of the wrong type reaches a call that may have no instances
+module "child" {
+  source = "./child"
+  id     = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `module.inner.output.both` fail: `upper` takes a string, not a list
+  ids    = []
+}
+#- child/main.tf
+variable "id" {}
+variable "ids" {}
+module "inner" {
+  source = "./inner"
+  count  = terraform.workspace == "prod" ? 1 : 0
+  id     = var.id
+  ids    = var.ids
+}
+#- child/inner/main.tf
+variable "id" {}
+variable "ids" {}
+output "both" { value = [upper(var.id), var.ids[0]] }

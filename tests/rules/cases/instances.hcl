@@ -2,28 +2,28 @@
 resource "terraform_data" "this" {
   for_each = { a = { size = 1 }, b = {} }
   input    = each.value.size
-#>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is empty in some instances
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: In some instances, `each.value` has no `size`
 }
 
 variable "pools" { default = { a = { disk = { size = 1 } }, b = { disk = null } } }
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = each.value.disk.size
-#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: `each.value.disk` is null in some instances
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: in some instances, `each.value.disk` is null
 }
 
 variable "racks" { default = ["a", "b"] }
 resource "terraform_data" "this" {
   count = 3
   input = var.racks[count.index]
-#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With its default, `var.racks` has no `[count.index]` in some instances
+#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With the default of `var.racks`, in some instances, `var.racks` has no `[count.index]`
 }
 
 resource "terraform_data" "port" { for_each = { http = 80 } }
 resource "terraform_data" "this" {
   for_each = toset(["http", "tls"])
   input    = terraform_data.port[each.key].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no `[each.key]` in some instances
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: In some instances, `terraform_data.port` has no `[each.key]`
 }
 
 resource "aws_security_group" "this" {
@@ -31,7 +31,7 @@ resource "aws_security_group" "this" {
   dynamic "ingress" {
     for_each = each.value
     content { from_port = ingress.value.from }
-#>                        ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `ingress.value` has no `from` in some instances
+#>                        ^^^^^^^^^^^^^^^^^^ error unknown-attribute: In some instances, `ingress.value` has no `from`
   }
 }
 
@@ -71,4 +71,22 @@ variable "racks" { default = [] }
 resource "terraform_data" "this" {
   count = 3
   input = var.racks[count.index]
+}
+
+### An optional list is null in one instance
+variable "pools" {
+  type    = map(object({ ips = optional(list(string)) }))
+  default = { a = {}, b = { ips = ["x"] } }
+}
+resource "terraform_data" "this" {
+  for_each = var.pools
+  input    = length(each.value.ips)
+#>                  ^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: in some instances, `each.value.ips` is null
+}
+
+### No fix suits both instances
+resource "terraform_data" "this" {
+  for_each = { a = "x", b = ["y"] }
+  input    = format("id-%s", each.value)
+#>                           ^^^^^^^^^^ error type-mismatch: In some instances, `format` takes a string, not a list
 }

@@ -601,3 +601,9 @@ resource "terraform_data" "more" { for_each = toset(var.more) }
 output "ids" {
   value = [try(terraform_data.port[7].id, null), try(terraform_data.more[443].id, null)]
 }
+
+### No provisioner uses the connection
+resource "terraform_data" "host" {
+  for_each = { a = { ip = "10.0.0.1" }, b = {} }
+  connection { host = each.value.ip }
+}

@@ -620,3 +620,14 @@ variable "features" {
   nullable = false
 }
 output "names" { value = keys(var.features) }
+
+### An override changes an argument of a call
+module "net" {
+  source = "./net"
+  zones  = []
+}
+#- override.tf
+module "net" { zones = ["a"] }
+#- net/main.tf
+variable "zones" {}
+output "first" { value = var.zones[0] }

@@ -1,0 +1,65 @@
+"""Finds the variable of a called module that's to blame for a failure there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from splat_ls.diagnose.call_failures import Evidence, InnerFailure
+from splat_ls.diagnose.call_path import InnerAttribute
+from splat_ls.diagnose.default_errors import is_switched_off
+from splat_ls.module.module import Module
+from splat_ls.syntax.items import PlacedAttribute, attributes_in
+from splat_ls.value.equality import are_equal
+from splat_ls.value.type import Kind
+from splat_ls.value.value import Value
+
+
+def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> Iterator[str]:
+    """Yields the names of the variables that a failure needs, the likeliest cause first. The call may not set them."""
+    call = failure.attribute.calls[0]
+    in_child = failure.in_called_module
+    called = call.called_by(caller)
+
+    def is_needed(name: str) -> bool:
+        return not evidence.accepts(in_child.recurs_from(call.called_by(caller, unknown=name)))
+
+    def gives_value(name: str) -> bool:
+        return in_child.recurs_from(call.called_by(caller, unknown=name)) is None
+
+    read = _variables_read(in_child.attribute, child)
+    arguments = [placed.attribute.name for placed in attributes_in(call.block)]
+    passed = {name: called.value(f"var.{name}") for name in arguments if name in read and is_needed(name)}
+    changed = [name for name in passed if not are_equal(passed[name], child.by_default.value(f"var.{name}"))]
+    origins = [name for name in read if failure.site.failure.actual.origin == f"var.{name}"]
+    if in_child.attribute.calls:
+        origins = []  # That's a variable of another module.
+
+    # `create_nat = false` leaves no instance, whatever `zones` is.
+    yield from (name for name in changed if _is_evident_cause(passed[name], failure))
+    # The typo is in `rules`, although `name` goes into the keys of the instances.
+    yield from (name for name in origins if name in passed)
+    # `with_gateway = true` reaches `element(var.ranges, 0)`, which is empty by default.
+    yield from (name for name in changed if passed[name].type.kind is Kind.BOOL)
+    # The call lacks `subnet`, and its other arguments only create the instances that read it.
+    yield from filter(gives_value, origins)
+    yield from filter(gives_value, changed)
+    yield from changed
+    yield from filter(gives_value, [*passed, *sorted(read.difference(arguments))])
+
+
+def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:
+    """Returns whether an argument is a splat of the wrong type, or switches off what the module then lacks."""
+    site = failure.site
+    if site.failure.kind.is_about_type:
+        return argument.provenance_within is not None and site.provenance is not None
+    has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))
+    is_off = argument.data in (False, 0) or has_empty_splat
+    return is_off and (is_switched_off(site) or site.provenance is not None)
+
+
+def _variables_read(attribute: InnerAttribute, module: Module) -> set[str]:
+    """Returns the names of a module's variables that an attribute can depend on, maybe through a call."""
+    readers: Sequence[PlacedAttribute] = [attribute.placed]
+    if attribute.calls:
+        readers = list(attributes_in(attribute.calls[0].block))
+    return {variable.removeprefix("var.") for placed in readers for variable in module.variables_read(placed)}
