@@ -53,7 +53,9 @@ def _rank(use: Placed) -> tuple[bool, ...]:
     """Puts a use last if its rule is set to less than a warning, and a finding at the cause itself first."""
     _, finding = use
     is_at_cause = finding.cause is not None and finding.cause.is_here
-    return finding.severity is Severity.HINT, not finding.severity.reaches(Severity.WARNING), not is_at_cause
+    is_hint = finding.severity is Severity.HINT
+    is_below_warning = not finding.severity.reaches(Severity.WARNING)
+    return is_hint, is_below_warning, not is_at_cause
 
 
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:

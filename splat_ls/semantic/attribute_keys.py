@@ -1,7 +1,7 @@
 """Follows an attribute backward, to the keys, types and outputs that define it.
 
-Each expression is asked for a path into its value, and passes the question on: `each.value.zone` asks `for_each` for
-`(ANY, "zone")`, and a `for` there asks its body for `("zone",)`.
+A lookup is an expression and a path into its value, and leads to further lookups: `each.value.zone` to `for_each` with
+`(ANY, "zone")`, and a `for` there to its body with `("zone",)`.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from splat_ls.syntax.nodes import (
     literal_text,
 )
 
-_MAX_QUESTIONS: Final = 5_000
+_MAX_LOOKUPS: Final = 5_000
 """In a cycle of locals, paths can grow forever."""
 
 
@@ -44,77 +44,77 @@ class Output(NamedTuple):
     address: str
 
 
-class _Question(NamedTuple):
+class _Lookup(NamedTuple):
     context: Context
     path: ValuePath
 
 
-_Answers: TypeAlias = Iterator[Key | Output | _Question]
+_Results: TypeAlias = Iterator[Key | Output | _Lookup]
 
 
 def defining_keys(start: Context, path: ValuePath) -> list[Key | Output]:
     """Returns the keys and outputs that define the end of a path into a node's value. Providers have none."""
     found: list[Key | Output] = []
-    waiting = [_Question(start, path)]
+    waiting = [_Lookup(start, path)]
     seen = set()
-    for context, wanted in islice(waiting, _MAX_QUESTIONS):
-        for answer in _ask(context.unwrapped, wanted):
-            if not isinstance(answer, _Question):
-                found.append(answer)
-            elif answer.path and (answer.context.identity, answer.path) not in seen:
-                seen.add((answer.context.identity, answer.path))
-                waiting.append(answer)
+    for context, wanted in islice(waiting, _MAX_LOOKUPS):
+        for result in _trace(context.unwrapped, wanted):
+            if not isinstance(result, _Lookup):
+                found.append(result)
+            elif result.path and (result.context.identity, result.path) not in seen:
+                seen.add((result.context.identity, result.path))
+                waiting.append(result)
     return found
 
 
-def _ask(context: Context, path: ValuePath) -> _Answers:
+def _trace(context: Context, path: ValuePath) -> _Results:
     match node := context.node:
         case Conditional():
-            yield _Question(context.inside(node.yes), path)
-            yield _Question(context.inside(node.no), path)
+            yield _Lookup(context.inside(node.yes), path)
+            yield _Lookup(context.inside(node.no), path)
         case Tuple():
             items = node.items[path[0] : path[0] + 1] if isinstance(path[0], int) else node.items
-            yield from (_Question(context.inside(item), in_element(path)) for item in items)
+            yield from (_Lookup(context.inside(item), in_element(path)) for item in items)
         case Object():
-            yield from _ask_object(context, node, path)
+            yield from _trace_object(context, node, path)
         case For():
-            yield from _ask_loop(context, node, path)
+            yield from _trace_loop(context, node, path)
         case Call() if node.arguments and _is_in_type(context):
-            yield _ask_type(context, node, path)
+            yield _trace_type(context, node, path)
         case Call() if node.arguments:
-            for argument, inner in _ask_function(context, node, path):
+            for argument, inner in _trace_function(context, node, path):
                 is_expanded = node.expand and argument.node is node.arguments[-1]
-                yield _Question(argument, (ANY, *inner) if is_expanded else inner)
+                yield _Lookup(argument, (ANY, *inner) if is_expanded else inner)
         case Traversal():
             inner = path_through(node.steps, path)
             if inner[-1] == path[-1]:  # `hosts[*].name` is a list, so it has no `.zone`.
-                yield _Question(context.inside(node.source), inner)
+                yield _Lookup(context.inside(node.source), inner)
         case Variable():
-            yield from _ask_name(context, node.name, path)
+            yield from _trace_name(context, node.name, path)
 
 
-def _ask_object(context: Context, node: Object, path: ValuePath) -> _Answers:
+def _trace_object(context: Context, node: Object, path: ValuePath) -> _Results:
     wanted, *rest = from_key(path)
     for item in node.items:
         name = key_name(item)
         value = context.inside(item).inside(item.value)
         if rest and (wanted is ANY or name in (wanted, None)):
-            yield _Question(value, tuple(rest))
+            yield _Lookup(value, tuple(rest))
         elif name == wanted:
             yield Key(context.inside(item).inside(item.key), value)
 
 
-def _ask_loop(context: Context, loop: For, path: ValuePath) -> _Answers:
+def _trace_loop(context: Context, loop: For, path: ValuePath) -> _Results:
     body = context.inside(loop.body)
     if not loop.braces:
-        yield _Question(body, in_element(path))
+        yield _Lookup(body, in_element(path))
     elif rest := in_entry(path):
         if isinstance(loop.body, Variable) and loop.body.name == loop.value_name and _keeps_keys(loop):
-            yield _Question(context.inside(loop.source), path)  # It only filters, so the key still tells which member.
+            yield _Lookup(context.inside(loop.source), path)  # It only filters, so the key still tells which member.
         else:
-            yield _Question(body, in_element(rest) if loop.grouping else rest)
+            yield _Lookup(body, in_element(rest) if loop.grouping else rest)
     elif _keeps_keys(loop):
-        yield _Question(context.inside(loop.source), path)  # `{ for k, v in host : k => v if v != null }`
+        yield _Lookup(context.inside(loop.source), path)  # `{ for k, v in host : k => v if v != null }`
 
 
 def _keeps_keys(loop: For) -> bool:
@@ -125,41 +125,41 @@ def _is_in_type(context: Context) -> bool:
     return context.placed.blocks[-1].type == "variable" and context.placed.attribute.name == "type"
 
 
-def _ask_type(context: Context, constructor: Call, path: ValuePath) -> _Question:
+def _trace_type(context: Context, constructor: Call, path: ValuePath) -> _Lookup:
     inner = context.inside(constructor.arguments[0])
     match constructor.name:
         case "list" | "set":
-            return _Question(inner, in_element(path))
+            return _Lookup(inner, in_element(path))
         case "map":
-            return _Question(inner, in_entry(path))
-    return _Question(inner, path)  # `object({ … })`, `tuple([…])`, `optional(…)`
+            return _Lookup(inner, in_entry(path))
+    return _Lookup(inner, path)  # `object({ … })`, `tuple([…])`, `optional(…)`
 
 
-def _ask_function(context: Context, call: Call, path: ValuePath) -> list[_Question]:
+def _trace_function(context: Context, call: Call, path: ValuePath) -> list[_Lookup]:
     arguments = [context.inside(argument).unwrapped for argument in call.arguments]
     element = in_element(path)
     match call.name, arguments:
         case "merge", _:
-            return [_Question(argument, path) for argument in _not_overridden(arguments, from_key(path)[0])]
+            return [_Lookup(argument, path) for argument in _not_overridden(arguments, from_key(path)[0])]
         case "lookup", [source, key, *defaults]:
-            member = _Question(source, (literal_text(key.node) or ANY, *path))
-            return [member, *[_Question(default, path) for default in defaults]]
+            member = _Lookup(source, (literal_text(key.node) or ANY, *path))
+            return [member, *[_Lookup(default, path) for default in defaults]]
         case "element" | "one", [source, *_]:
-            return [_Question(source, (ANY, *path))]
+            return [_Lookup(source, (ANY, *path))]
         case "zipmap", [_, members] if in_entry(path):
-            return [_Question(members, (ANY, *in_entry(path)))]
+            return [_Lookup(members, (ANY, *in_entry(path)))]
         case "setproduct", _ if in_element(element):
             factors = arguments[element[0] : element[0] + 1] if isinstance(element[0], int) else arguments
-            return [_Question(factor, (ANY, *in_element(element))) for factor in factors]
+            return [_Lookup(factor, (ANY, *in_element(element))) for factor in factors]
         case "slice" | "setsubtract", [source, *_] if element:
-            return [_Question(source, (ANY, *element))]
+            return [_Lookup(source, (ANY, *element))]
         case name, [lists] if has_trait(name, Trait.FLATTENS) and element:
-            return [_Question(lists, (Wildcard.FLATTEN, *element))]
+            return [_Lookup(lists, (Wildcard.FLATTEN, *element))]
         case name, _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             if has_trait(name, Trait.PICKS_ARGUMENT) or not context.value().is_sequence:
-                return [_Question(argument, path) for argument in arguments]
+                return [_Lookup(argument, path) for argument in arguments]
             if element:  # Positions may change, and `values` takes a map.
-                return [_Question(argument, (ANY, *element)) for argument in arguments]
+                return [_Lookup(argument, (ANY, *element)) for argument in arguments]
     return []
 
 
@@ -171,15 +171,15 @@ def _not_overridden(merged: list[Context], name: str | int | Wildcard) -> list[C
     return merged
 
 
-def _ask_name(context: Context, root: str, path: ValuePath) -> _Answers:
-    """Asks a loop variable, an iterator, `var`, `local` or `module`."""
+def _trace_name(context: Context, root: str, path: ValuePath) -> _Results:
+    """Traces a loop variable, an iterator, `var`, `local` or `module`."""
     name = path[0]
     rest = path[1:]
     if iteration := binding_iteration(context):
         if iteration.element_code == root:
-            yield _Question(iteration.source, (ANY, *path))
+            yield _Lookup(iteration.source, (ANY, *path))
         elif iteration.is_block and name == "value" and rest:
-            yield _Question(iteration.source, (ANY, *rest))
+            yield _Lookup(iteration.source, (ANY, *rest))
         return
 
     module = context.module
@@ -187,11 +187,11 @@ def _ask_name(context: Context, root: str, path: ValuePath) -> _Answers:
     if declaration is None or not rest or context.placed.blocks[-1].type == "variable":
         return  # The engine refuses `default = var.x`, which could be a cycle.
     if root == "local" and (value := argument_context(module, declaration, "value")):
-        yield _Question(value, rest)
+        yield _Lookup(value, rest)
     elif root == "var":
         yield from _in_argument(module, declaration, "type", rest) or _in_argument(module, declaration, "default", rest)
     elif root == "module" and (child := module.child(str(name))):
-        yield from _ask_call(declaration, child, rest)
+        yield from _trace_call(declaration, child, rest)
 
 
 def _in_argument(module: Module, variable: Declaration, argument: str, path: ValuePath) -> list[Key | Output]:
@@ -199,7 +199,7 @@ def _in_argument(module: Module, variable: Declaration, argument: str, path: Val
     return defining_keys(written, path) if written else []
 
 
-def _ask_call(call: Declaration, child: Module, path: ValuePath) -> _Answers:
+def _trace_call(call: Declaration, child: Module, path: ValuePath) -> _Results:
     if call.repetition is Repetition.COUNT:
         path = in_element(path)
     elif call.repetition is Repetition.FOR_EACH:
@@ -210,4 +210,4 @@ def _ask_call(call: Declaration, child: Module, path: ValuePath) -> _Answers:
     if not in_entry(path):
         yield Output(child, output.address)
     elif value := argument_context(child, output, "value"):
-        yield _Question(value, in_entry(path))
+        yield _Lookup(value, in_entry(path))
