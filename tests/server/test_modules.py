@@ -249,3 +249,31 @@ async def test_a_comment_moves_related_locations_but_does_not_recheck_callers(tm
     assert editor.codes("b/b.tf") == []
     child.replace("x", "x # Not a comment")
     await editor.until(lambda: editor.codes("b/b.tf") == ["map-splat"])
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new", "before", "after"),
+    [
+        (
+            'resource "terraform_data" "one" {}\nresource "terraform_data" "three" { count = 3 }\n'
+            'locals { alias = terraform_data.one }\noutput "id" { value = local.alias[0].id }\n',
+            "= terraform_data.one",
+            "= terraform_data.three",
+            ["wrong-instance-key"],
+            [],
+        ),
+        (
+            'variable "a" { type = list(any) }\nvariable "b" { type = object({ l = optional(list(any)) }) }\n'
+            'locals { guard = var.b.l }\noutput "ids" { value = local.guard == null ? [] : var.b.l[*].id }\n',
+            "guard = var.b.l",
+            "guard = var.a",
+            [],
+            ["nullable-list-splat"],
+        ),
+    ],
+)
+def test_readers_follow_a_local_that_renames_a_reference(editor, text, old, new, before, after):
+    file = editor.open("main.tf", text)
+    assert file.codes == before
+    file.replace(old, new)
+    assert file.codes == after
