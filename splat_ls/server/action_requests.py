@@ -10,7 +10,7 @@ from typing import Final
 from lsprotocol import types
 
 from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, Action, ModuleFindings, actions, is_wanted
-from splat_ls.ide.update_references import broken_references
+from splat_ls.ide.update_references import broken_references, has_invalid_for_each
 from splat_ls.lint.checker import in_file
 from splat_ls.lint.finding import Finding
 from splat_ls.module.file_names import module_folder
@@ -60,11 +60,15 @@ class CodeActions:
 
     def resolve(self, action: types.CodeAction, file: File, address: str) -> types.CodeAction:
         """Adds the edits to "Update all references", for the text as it is now. Editors also do that for a preview."""
+        self.invalidate()
+        self._workspace.invalidate()  # The editor may not have reported a change of a closed file.
         references = broken_references(file.module, address, self._workspace.tests(module_folder(file.path)))
         edits = references.edits
         message = references.outcome
-        self.invalidate()
-        if self._shared(edits):
+        if has_invalid_for_each(file.module, address):
+            edits = {}
+            message = f"Nothing was updated. Repair the `for_each` of `{address}` first."
+        elif self._shared(edits):
             edits = {}
             message = f"{_NOT_PORTABLE}, so nothing was updated."
         elif not all(is_editable(self._workspace, path) for path in edits):

@@ -251,29 +251,25 @@ async def test_a_comment_moves_related_locations_but_does_not_recheck_callers(tm
     await editor.until(lambda: editor.codes("b/b.tf") == ["map-splat"])
 
 
-@pytest.mark.parametrize(
-    ("text", "old", "new", "before", "after"),
-    [
-        (
-            'resource "terraform_data" "one" {}\nresource "terraform_data" "three" { count = 3 }\n'
-            'locals { alias = terraform_data.one }\noutput "id" { value = local.alias[0].id }\n',
-            "= terraform_data.one",
-            "= terraform_data.three",
-            ["wrong-instance-key"],
-            [],
-        ),
-        (
-            'variable "a" { type = list(any) }\nvariable "b" { type = object({ l = optional(list(any)) }) }\n'
-            'locals { guard = var.b.l }\noutput "ids" { value = local.guard == null ? [] : var.b.l[*].id }\n',
-            "guard = var.b.l",
-            "guard = var.a",
-            [],
-            ["nullable-list-splat"],
-        ),
-    ],
-)
-def test_readers_follow_a_local_that_renames_a_reference(editor, text, old, new, before, after):
+def test_a_reference_follows_the_local_that_renames_a_block(editor):
+    text = """resource "terraform_data" "one" {}
+resource "terraform_data" "three" { count = 3 }
+locals { alias = terraform_data.one }
+output "id" { value = local.alias[0].id }
+"""
     file = editor.open("main.tf", text)
-    assert file.codes == before
-    file.replace(old, new)
-    assert file.codes == after
+    assert file.codes == ["wrong-instance-key"]
+    file.replace("= terraform_data.one", "= terraform_data.three")
+    assert file.codes == []
+
+
+def test_a_test_for_null_follows_the_local_that_it_reads(editor):
+    text = """variable "other" { type = list(any) }
+variable "host" { type = object({ disks = optional(list(any)) }) }
+locals { tested = var.host.disks }
+output "ids" { value = local.tested == null ? [] : var.host.disks[*].id }
+"""
+    file = editor.open("main.tf", text)
+    assert file.codes == []
+    file.replace("tested = var.host.disks", "tested = var.other")
+    assert file.codes == ["nullable-list-splat"]

@@ -76,6 +76,15 @@ def test_message_says_if_nothing_is_updated(editor):
     assert resolved["command"]["arguments"] == ["No reference to `aws_eip.a` can be updated automatically."]
 
 
+def test_nothing_is_updated_if_for_each_has_become_invalid(editor):
+    file = editor.open("main.tf", BLOCK + IDS + IPS)
+    (offered,) = updates(file)
+    file.replace('toset(["a", "b"])', '["a", "b"]')
+    resolved = editor.ask("codeAction/resolve", offered)
+    assert resolved["edit"] == {"changes": {}}
+    assert resolved["command"]["arguments"] == ["Nothing was updated. Repair the `for_each` of `aws_eip.a` first."]
+
+
 def test_file_that_has_been_linked_since_is_not_edited(editor, tmp_path):
     write(tmp_path, {".git/HEAD": "", "a/main.tf": BLOCK + IDS, "a/ips.tf": IPS, "b/main.tf": ""})
     (offered,) = updates(editor.open("a/main.tf", BLOCK + IDS))
