@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
-from splat_ls.fixes.fix import Fix, alternative, guess, proven
+from splat_ls.fixes.fix import Fix, alternative, guess, manual, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import replace_node, with_replaced
 from splat_ls.fixes.splat import index_first
@@ -72,18 +72,21 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         return
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
+    element = site.failure.actual.each
+    # In a `list(map(string))`, any name passes for a key, as the `keys` of `var.tags.keys` does.
+    proven_if_known = manual if element.type.kind is Kind.MAP and site.name not in (element.names or ()) else proven
     if site.splat:
         if is_nested_block(context, collection):
             yield proven(replace_node(context, f"{code}[0]{steps}"))  # `x[*].root_block_device.volume_id`
-        yield proven(replace_node(context, every))
-        yield proven(replace_node(context, f"flatten({every})"))
+        yield proven_if_known(replace_node(context, every))
+        yield proven_if_known(replace_node(context, f"flatten({every})"))
     else:
         yield _steps_into_loop(site)
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         for_all = replace_node(context, every)
         # `length(var.hosts.nics)` may be meant to count NICs, not hosts.
-        yield for_all if context.consuming_function == "length" else proven(for_all)
+        yield for_all if context.consuming_function == "length" else proven_if_known(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:

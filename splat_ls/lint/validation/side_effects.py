@@ -71,7 +71,22 @@ def may_change_outcome(before: Context) -> bool:
         return True
     if not _works_today(before):
         return False
-    return any(map(_is_tested, final_uses(before, passes_on=lambda use: not _is_tested(use))))
+    return _reaches_test(before)
+
+
+def _reaches_test(context: Context) -> bool:
+    """Returns whether a value decides between results, in its own module or in another."""
+    for use in final_uses(context, passes_on=lambda use: not _is_tested(use)):
+        if _is_tested(use):
+            return True
+        if use.consumer is not None:
+            continue
+        if any(map(_reaches_test, readers_in_child(use.attribute))):
+            return True  # `public = contains(var.map[*], "x")`
+        is_output = use.placed.blocks[-1].type == "output"
+        if is_output and use.value().type.kind in (Kind.BOOL, Kind.NUMBER) and _works_today(use):
+            return True  # A caller's `count` may read `length([x[*].id])`.
+    return False
 
 
 def _is_refused(context: Context) -> bool:
@@ -85,7 +100,10 @@ def _is_refused(context: Context) -> bool:
 
 
 def _works_today(context: Context) -> bool:
-    sites = (*error_sites(context.attribute), *error_sites(context.attribute.by_default))
+    """Returns whether a node's attribute may be deployed. A caller can replace a default that fails elsewhere in it."""
+    by_default = error_sites(context.attribute.by_default)
+    involved = [site for site in by_default if site.context.span().touches(context.span())]
+    sites = (*error_sites(context.attribute), *involved)
     return all(site.failure.guard.is_caught or site.failure.kind is FailureKind.UNLISTED for site in sites)
 
 

@@ -55,7 +55,7 @@ locals { a = provider::lists::zip(terraform_data.three.id) }
 
 output "a" { value = length(terraform_data.site[*]) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 resource "terraform_data" "this" {
@@ -205,7 +205,7 @@ locals { a = element(upper(terraform_data.three[*].id), 0) }
 
 output "a" { value = length(terraform_data.sorted[*]) == 1 }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.sorted)`
+#> update: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
 
 locals { ids = terraform_data.sorted.id }
@@ -652,3 +652,32 @@ module "child" {
 #- child/main.tf
 variable "names" {}
 resource "terraform_data" "this" { count = length(var.names) }
+
+### A caller may replace the default that fails next to the mistake
+resource "terraform_data" "this" { count = length([var.zones[*]]) + length(var.null_list) }
+#>                                                ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `var.zones[*]` (without the brackets)
+#>                                                                         ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])`
+
+### The result decides something in another module
+module "child" {
+  source = "./child"
+  public = contains(var.tags[*], "x")
+#>                  ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> update: Use `values(var.tags)`
+#> update: Use `[for o in var.tags : o]`
+}
+#- child/main.tf
+variable "public" { type = bool }
+output "range" { value = var.public ? "0.0.0.0/0" : "10.0.0.0/8" }
+
+output "size" { value = length([terraform_data.three[*].id]) }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `terraform_data.three[*].id` (without the brackets)
+
+### Any name passes for the key of a map
+variable "labels" { type = list(map(string)) }
+locals { a = join(",", var.labels.keys) }
+#>                     ^^^^^^^^^^^^^^^ error missing-splat: `var.labels` is a list, so it has no `keys`
+#> manual: Use `var.labels[*].keys`

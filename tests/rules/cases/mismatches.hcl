@@ -151,7 +151,7 @@ locals {
 variable "labels" { type = list(map(string)) }
 locals { a = [var.labels.name, var.hosts.name] }
 #>            ^^^^^^^^^^^^^^^ error missing-splat: `var.labels` is a list, so it has no `name`
-#> update: Use `var.labels[*].name`
+#> manual: Use `var.labels[*].name`
 #> guess: Use `var.labels[0].name` (only the first)
 #>                             ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
 #> update: Use `var.hosts[*].name`
