@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from splat_ls.diagnose.call_failures import Evidence, InnerFailure
 from splat_ls.diagnose.call_path import InnerAttribute
-from splat_ls.diagnose.default_errors import is_switched_off
+from splat_ls.diagnose.default_errors import is_absence, is_switched_off
 from splat_ls.module.module import Module
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal
@@ -38,6 +38,8 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     yield from (name for name in changed if _is_evident_cause(passed[name], failure))
     # The typo is in `rules`, although `name` goes into the keys of the instances.
     yield from (name for name in origins if name in passed)
+    if not is_absence(failure.site):
+        yield from filter(gives_value, changed)  # `create = true` only leads to the typo.
     # `with_gateway = true` reaches `element(var.ranges, 0)`, which is empty by default.
     yield from (name for name in changed if passed[name].type.kind is Kind.BOOL)
     # The call lacks `subnet`, and its other arguments only create the instances that read it.

@@ -124,8 +124,8 @@ def _failing_values(failure: InnerFailure, caller: Module, evidence: Evidence) -
     site = failure.site
     if is_switched_off(site):
         weakest = Source.BLANK
-    elif _is_null_list_or_splat(site):
-        weakest = Source.OFF
+    elif site.provenance or _is_null_collection(site):
+        weakest = Source.OFF  # A switch makes `"logs/${one(x[*].id)}"` fail.
     else:
         weakest = Source.WRITTEN  # `name = var.name` with `default = null`: the caller's callers set it.
     arguments = attributes_in(failure.attribute.calls[0].block)
@@ -136,10 +136,8 @@ def _failing_values(failure: InnerFailure, caller: Module, evidence: Evidence) -
     return values
 
 
-def _is_null_list_or_splat(site: ErrorSite) -> bool:
-    """Returns whether a failure is like `length(var.names)` or `"logs/${one(x[*].id)}"`, but not `var.site.name`."""
-    if site.failure.kind is not FailureKind.NULL:
+def _is_null_collection(site: ErrorSite) -> bool:
+    """Returns whether a failure is like that of `length(var.names)`, but not `var.site.name`."""
+    if site.failure.kind is not FailureKind.NULL or isinstance(site.step, AttributeStep | IndexStep):
         return False
-    if site.provenance:
-        return True
-    return site.failure.actual.is_collection and not isinstance(site.step, AttributeStep | IndexStep)
+    return site.failure.actual.is_collection

@@ -546,3 +546,28 @@ module "inner" {
 variable "id" {}
 variable "ids" {}
 output "both" { value = [upper(var.id), var.ids[0]] }
+
+### A switch only leads to a typo, which the module has copied
+module "child" {
+  source = "./child"
+  create = true
+  rules  = [{ prot = 80 }]
+#>         ^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `terraform_data.rule` fail: `merge({ open = true }, rule)` has no `port`
+}
+#- child/main.tf
+variable "create" { default = false }
+variable "rules" {}
+resource "terraform_data" "rule" {
+  count = var.create ? 1 : 0
+  input = [for rule in var.rules : merge({ open = true }, rule).port]
+}
+
+### A switch of the caller makes a list in the module too short
+module "child" {
+  source  = "./child"
+  entries = { token = join("", terraform_data.off[*].id) }
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.by_name` fail: `zipmap` takes one key for each value
+}
+#- child/main.tf
+variable "entries" { type = map(string) }
+output "by_name" { value = zipmap(keys(var.entries), compact([for entry in var.entries : entry])) }

@@ -63,3 +63,20 @@ resource "other_thing" "a" {
 #> manual: Use `[]`
 #> manual: Use `toset([])`
 }
+
+### A local is the null result of `for_each`
+locals { hubs = var.on ? toset(["a"]) : null }
+resource "terraform_data" "hub" { for_each = local.hubs }
+#>                                           ^^^^^^^^^^ warning type-mismatch: `for_each` doesn't take null, but `local.hubs` can be
+
+locals { disks = var.on ? [1] : null }
+resource "aws_instance" "this" {
+  count = var.on ? 1 : 0
+  dynamic "ebs_block_device" {
+    for_each = local.disks
+    content {}
+  }
+}
+
+locals { hubs = var.on ? toset(["a"]) : null }
+resource "terraform_data" "hub" { for_each = local.hubs == null ? [] : local.hubs }
