@@ -30,9 +30,8 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     arguments = [placed.attribute.name for placed in attributes_in(call.block)]
     passed = {name: called.value(f"var.{name}") for name in arguments if name in read and is_needed(name)}
     changed = [name for name in passed if not are_equal(passed[name], child.by_default.value(f"var.{name}"))]
-    origins = [name for name in read if failure.site.failure.actual.origin == f"var.{name}"]
-    if in_child.attribute.calls:
-        origins = []  # That's a variable of another module.
+    origin = None if in_child.attribute.calls else failure.site.failure.actual.origin  # Not one in another module.
+    origins = [name for name in read if origin == f"var.{name}"]
 
     # `create_nat = false` leaves no instance, whatever `zones` is.
     yield from (name for name in changed if _is_evident_cause(passed[name], failure))

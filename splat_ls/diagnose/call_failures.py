@@ -29,7 +29,7 @@ class Evidence(Enum):
     """What it takes for a failure to count."""
 
     CERTAIN = "it's definitely reached"
-    WRONG_TYPE = "it's certain, or a wrong type that only waits for a block to have instances, or a list elements"
+    WRONG_TYPE = "it's certain, or it's a wrong type in each instance or element, if there are any"
 
     def accepts(self, failure: Failure | None) -> bool:
         if failure is None:
@@ -78,7 +78,8 @@ def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int =
         failures = call.shared(source.module, (_failures, evidence, inner_budget), find)
         found += [failure.behind(call) for failure in failures]
     if source.reach is not Tristate.YES:
-        found = [replace(each, is_certain=False) for each in found if each.site.failure.kind.is_about_type]
+        wrong_types = [failure for failure in found if failure.site.failure.kind.is_about_type]
+        found = [replace(failure, is_certain=False) for failure in wrong_types]
     return _distinct(found)
 
 

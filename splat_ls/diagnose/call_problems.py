@@ -1,4 +1,4 @@
-"""Finds the argument to blame for each failure that a call causes in its module."""
+"""Selects the failures in a called module that the call causes, each with the argument that gets the finding."""
 
 from __future__ import annotations
 
