@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import tracemalloc
 from typing import Any
 
 import pytest
@@ -128,3 +129,14 @@ def test_a_comment_in_a_header_is_no_label():
 def test_a_bare_label_needs_no_space_after_a_quoted_one():
     (section,) = Tree.of('resource "a"b {}').sections
     assert section.block.labels == ("a", "b")
+
+
+def test_edited_blocks_do_not_keep_old_texts_of_the_file():
+    tree = Tree.of("".join(f'locals {{ a{number} = "{"x" * 2000}" }}\n' for number in range(100)))
+    tracemalloc.start()
+    for number in range(100):
+        start = tree.starts[number]
+        tree = tree.edited(TextEdit(Span(start, start), " "))
+    kept, _ = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert kept < 10 * len(tree.text)
