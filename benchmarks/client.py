@@ -84,7 +84,7 @@ class Client:
         before = None
         while (now := self.cpu_seconds) != before:
             before = now
-            sleep(0.1)
+            sleep(0.5)  # The server itself pauses after a long step.
 
     @property
     def cpu_seconds(self) -> float:
