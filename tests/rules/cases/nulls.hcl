@@ -69,6 +69,10 @@ locals { hubs = var.on ? toset(["a"]) : null }
 resource "terraform_data" "hub" { for_each = local.hubs }
 #>                                           ^^^^^^^^^^ warning type-mismatch: `for_each` doesn't take null, but `local.hubs` can be
 
+locals { hubs = var.off ? toset(["a"]) : null }
+resource "terraform_data" "hub" { for_each = local.hubs }
+#>                                           ^^^^^^^^^^ warning type-mismatch: `for_each` doesn't take null, but `local.hubs` can be
+
 locals { disks = var.on ? [1] : null }
 resource "aws_instance" "this" {
   count = var.on ? 1 : 0
