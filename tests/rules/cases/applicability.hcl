@@ -83,7 +83,7 @@ locals { a = upper(data.other_thing.all.name) }
 
 data "other_thing" "all" {}
 locals { a = join(",", data.other_thing.all[0].names) }
-#>                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` is a single data source, so it takes no index
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` is a single data source, so it takes no index
 #> unsafe: Use `data.other_thing.all.names`
 
 locals { a = jsonencode(var.hosts[*].nics.ip) }
@@ -104,7 +104,7 @@ resource "aws_instance" "this" {
 }
 
 locals { id = terraform_data.off[0].id }
-#>            ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 #> unsafe: Use `one(terraform_data.off[*].id)`
 resource "aws_instance" "this" {
   count = var.off ? 1 : 0
@@ -122,7 +122,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #> unsafe: Use `values(terraform_data.user)[*].id`
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
-#>                                                                     ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### `flatten` changes positions
 locals {
@@ -525,7 +525,7 @@ resource "terraform_data" "this" {
 
 ### A fix mustn't rely on a condition that may not hold
 locals { a = var.name != "" ? terraform_data.enabled[0].id : null }
-#>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#>                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
 #> update: Use `one(terraform_data.enabled[*].id)`
 #> unsafe: Use `terraform_data.enabled.id`
 
@@ -533,7 +533,7 @@ resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = var.name != "" ? terraform_data.dark[0].id : null }
-#>                            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.dark` is a single resource, so it takes no index
+#>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.dark` is a single resource, so it takes no index
 #> update: Use `one(terraform_data.dark[*].id)`
 
 ### The items after the fix don't move it

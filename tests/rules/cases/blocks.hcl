@@ -56,7 +56,7 @@ resource "google_container_cluster" "this" {
 ### A call without `count` is a single module, even if the module has a variable of that name
 module "child" { source = "./child" }
 locals { a = module.child[0].id }
-#>           ^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` is a single module, so it takes no index
+#>           ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` is a single module, so it takes no index
 #> unsafe: Use `module.child.id`
 #- child/main.tf
 variable "count" { default = 1 }

@@ -103,7 +103,7 @@ locals {
 ### Too many arguments
 locals { a = upper(terraform_data.off[0].id, 1) }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes 1 argument, not 2
-#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 #> unsafe: Use `one(terraform_data.off[*].id)`
 
 ### An index that isn't a whole number

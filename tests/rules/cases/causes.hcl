@@ -36,7 +36,7 @@ locals {
 resource "terraform_data" "this" {
   for_each = toset(var.names)
   input    = terraform_data.single[count.index].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
 #> unsafe: Use `terraform_data.single.id`
 }
 

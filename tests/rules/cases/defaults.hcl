@@ -87,7 +87,7 @@ locals { a = [for pool in var.pools : pool.name] }
 
 resource "terraform_data" "few" { count = length(var.names) }
 locals { a = terraform_data.few[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.names` is empty
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.names` is empty
 #> manual: Use `try(terraform_data.few[0].id, null)`
 #- terraform.tfvars
 names = []
@@ -95,9 +95,9 @@ names = []
 variable "dark" { default = false }
 resource "terraform_data" "dark" { count = var.dark ? 1 : 0 }
 locals { a = { a = terraform_data.off[0].id, b = terraform_data.dark[0].id } }
-#>                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 #> unsafe: Use `one(terraform_data.off[*].id)`
-#>                                               ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.dark` is false
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.dark` is false
 #> unsafe: Use `one(terraform_data.dark[*].id)`
 
 variable "pick" { default = true }
@@ -120,19 +120,19 @@ resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 
 ### A missing instance among other values, where a null would go unnoticed
 variable "extra" { default = [] }
 locals { a = [var.extra, terraform_data.off[0].id] }
-#>                       ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 module "remote" { source = "example/remote/any" }
 locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### Fixes for an instance that doesn't exist by default
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = [terraform_data.few[0].id] }
-#>            ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = element(terraform_data.few[*].id, 0) }
@@ -144,7 +144,7 @@ locals { a = element(terraform_data.off[*].id, 1) }
 #> manual: Use `try(element(terraform_data.off[*].id, 1), null)` for the whole call
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
-#>                           ^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 
 ### A module's output that's null
 module "child" {
@@ -203,7 +203,7 @@ variable "n" {
 }
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
 #> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = 0
@@ -215,7 +215,7 @@ variable "n" {
 }
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
 #> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = null
@@ -336,5 +336,5 @@ locals { a = terraform_data.this[0].id }
 locals { n = var.off ? 1 : try(0, local.n) }
 resource "terraform_data" "this" { count = local.n }
 locals { a = terraform_data.this[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 #> manual: Use `try(terraform_data.this[0].id, null)`

@@ -38,7 +38,7 @@ locals { a = try(var.names.name) }
 #>               ^^^^^^^^^^^^^^ warning missing-splat: `var.names` is a list, so it has no `name`
 
 locals { a = var.on && terraform_data.three[5].id != "" }
-#>                     ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.three` has no instance `[5]`
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.three` has no instance `[5]`
 
 resource "aws_instance" "this" {
   for_each = { a = { size = 1 } }

@@ -86,14 +86,14 @@ resource "aws_instance" "this" {
 resource "aws_instance" "this" {
   for_each = var.sites
   ami      = terraform_data.site[0].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it has no `[0]`
 #> manual: Use `terraform_data.site[each.key].id`
 }
 
 resource "aws_instance" "this" {
   for_each = terraform_data.sorted
   ami      = terraform_data.sorted["uk"].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no instance `["uk"]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no instance `["uk"]`
 #> manual: Use `terraform_data.sorted[each.key].id`
 #> guess: Use `terraform_data.sorted["eu"].id` (only this instance)
 #> guess: Use `terraform_data.sorted["us"].id` (only this instance)
@@ -204,7 +204,7 @@ locals { a = terraform_data.enabled[0] }
 #> unsafe: Use `terraform_data.enabled`
 
 locals { a = var.on ? terraform_data.enabled[0].id : null }
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
 #> unsafe: Use `terraform_data.enabled.id`
 
 resource "terraform_data" "this" { for_each = terraform_data.enabled }
@@ -242,33 +242,33 @@ locals { a = [for terraform_data in terraform_data.three.id : terraform_data] }
 resource "terraform_data" "this" {
   count = 2
   input = terraform_data.site[count.index].id
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 }
 
 locals {
   first = 0
   a     = terraform_data.named[local.first].id
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
 #> update: Use `terraform_data.named[var.names[local.first]].id`
 }
 
 locals { a = [for i, name in var.names : terraform_data.named[i].id] }
-#>                                       ^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
 #> unsafe: Use `terraform_data.named[name].id`
 #> update: Use `terraform_data.named[var.names[i]].id`
 
 resource "terraform_data" "port" { for_each = { 80 = "a" } }
 locals { a = terraform_data.port[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` uses `for_each`, so it has no `[0]`
 #> unsafe: Use `terraform_data.port["80"].id`
 
 resource "terraform_data" "host" { for_each = { for host in var.hosts : substr(host.name, 0, 3) => host } }
 locals { a = terraform_data.host[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
 
 resource "terraform_data" "host" { for_each = toset([for host in var.hosts : host.name]) }
 locals { a = terraform_data.host[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.host` uses `for_each`, so it has no `[0]`
 #> update: Use `terraform_data.host[[for host in var.hosts : host.name][0]].id`
 
 variable "regions" { default = ["eu"] }
@@ -276,7 +276,7 @@ resource "terraform_data" "region" { for_each = { for region in var.regions : re
 resource "terraform_data" "this" {
   count = var.size
   input = terraform_data.region[count.index].id
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.region` uses `for_each`, so it needs a key
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.region` uses `for_each`, so it needs a key
 #> update: Use `terraform_data.region[var.regions[count.index]].id`
 }
 
@@ -355,7 +355,7 @@ resource "terraform_data" "this" {
 ### A string isn't a position
 resource "terraform_data" "region" { for_each = toset(concat(["eu"], ["us"])) }
 locals { a = terraform_data.region["1"].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.region` has no instance `["1"]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.region` has no instance `["1"]`
 #> guess: Use `terraform_data.region["eu"].id` (only this instance)
 #> guess: Use `terraform_data.region["us"].id` (only this instance)
 
@@ -459,7 +459,7 @@ resource "terraform_data" "tag" {
   input    = var.size + 1
 }
 locals { a = terraform_data.tag[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.tag` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.tag` uses `for_each`, so it has no `[0]`
 
 ### `can` has to stay false for a disabled block
 locals { a = can(terraform_data.enabled[0]) }

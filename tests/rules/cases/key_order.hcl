@@ -93,12 +93,12 @@ locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.s
 ### The keys only exist if a switch is on
 resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : toset([]) }
 locals { a = terraform_data.some[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
 #> update: Use `terraform_data.some[(var.on ? var.names : [])[0]].id`
 
 resource "terraform_data" "some" { for_each = var.on ? toset([]) : toset(var.names) }
 locals { a = terraform_data.some[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.some` uses `for_each`, so it has no `[0]`
 #> update: Use `terraform_data.some[(!(var.on) ? var.names : [])[0]].id`
 
 ### The keys come from a loop

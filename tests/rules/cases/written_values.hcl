@@ -23,7 +23,7 @@ locals { a = var.pool.size }
 variable "n" { default = 1 }
 resource "terraform_data" "few" { count = var.n }
 locals { a = terraform_data.few[1].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: With the default of `var.n`, `terraform_data.few` has no instance `[1]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: With the default of `var.n`, `terraform_data.few` has no instance `[1]`
 #> manual: Use `terraform_data.few[0].id`
 
 variable "env" { default = "dev" }
