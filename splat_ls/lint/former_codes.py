@@ -37,6 +37,8 @@ def former_codes(reported: Reported) -> Iterator[str]:
             yield "missing-splat" if subject.kind is ErrorKind.MISSING_SPLAT else "type-mismatch"
             if subject.step and has_splat(context.node):
                 yield from _codes_of_use(context)
+        case ErrorSite() if code == "wrong-instance-key":
+            yield "type-mismatch"  # `[for zone in local.zones : x[zone]]`
         case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
             # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)

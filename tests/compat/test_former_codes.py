@@ -61,6 +61,7 @@ locals { nested = [var.hosts] }
         ("for_each = var.hosts[*].nmae", "for-each-list", "unknown-attribute"),
         ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),
         ('input = "id-${module.net.subnets[*].id}"', "splat-in-string", "map-splat"),
+        ('input = [for key in ["b"] : terraform_data.m[key].id]', "type-mismatch", "wrong-instance-key"),
         ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
         ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
     ],

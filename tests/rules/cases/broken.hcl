@@ -108,8 +108,8 @@ locals { a = upper(terraform_data.off[0].id, 1) }
 
 ### An index that isn't a whole number
 locals { a = [terraform_data.three[1.5].id, terraform_data.three[-1.5].id] }
-#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.three` has no `[1.5]`
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.three` has no `[-1.5]`
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[1.5]`
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[-1.5]`
 
 ### A loop variable that's named like a type of block
 locals { a = [for module in var.teams[*].users : module[*]] }

@@ -554,3 +554,26 @@ resource "terraform_data" "this" { count = var.even }
 locals { a = upper(terraform_data.this[*].id) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `[for o in terraform_data.this : upper(o.id)]` for the whole call
+
+### A name between the block and an attribute is meant as a key
+locals { a = terraform_data.site.eu.id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> update: Use `terraform_data.site["eu"].id`
+
+locals { a = try(terraform_data.sorted.uk.input, "none") }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` uses `for_each`, so it needs a key
+#> update: Use `terraform_data.sorted["uk"].input`
+
+### An attribute of an attribute isn't
+locals { a = terraform_data.site.input.id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+
+### A key that a loop computes
+locals { a = [for name in ["a", "uk"] : terraform_data.sorted[name].id] }
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no `[name]`
+
+locals { a = [for position in [0, 3] : terraform_data.three[position].id] }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[position]`
+
+locals { a = terraform_data.sorted[var.names].id }
+#>                                 ^^^^^^^^^ error type-mismatch: The index must be a string, not a list

@@ -39,7 +39,7 @@ resource "terraform_data" "port" { for_each = { eu_http = 80 } }
 resource "terraform_data" "this" {
   for_each = { a = { region = "eu", protocol = "tls" } }
   input    = terraform_data.port["${each.value.region}_${each.value.protocol}"].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `terraform_data.port` has no such key
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.port` has no such key
 }
 
 ### The instance that would fail doesn't get there

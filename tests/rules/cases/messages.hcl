@@ -1,7 +1,7 @@
 ### A step that fails
 resource "terraform_data" "none" { for_each = {} }
 locals { a = [for port in var.ports : terraform_data.none[port].id] }
-#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `terraform_data.none` is empty
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.none` is empty
 
 locals { a = [null][*].id }
 #>           ^^^^^^^^^^^^ error type-mismatch: An element is null
