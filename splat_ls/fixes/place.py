@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from splat_ls.diagnose.messages import as_code
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.fixes.replace import WITHOUT_BRACKETS
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
@@ -13,6 +13,8 @@ from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
 
 def with_place(fix: Fix, subject: Context) -> Fix:
     """Returns a fix with the words for its place, unless it replaces the node that a finding underlines."""
+    if fix.applicability is Applicability.GUESS:
+        return fix  # It's only in a menu, which applies it.
     if fix.original in (subject.one_line_of(), subject.unwrapped.one_line_of(), subject.outer.one_line_of()):
         return fix
     if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:

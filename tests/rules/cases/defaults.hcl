@@ -40,7 +40,7 @@ check "names" {
 
 locals { a = length(var.null_list) }
 #>                  ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
-#> manual: Use `coalesce(var.null_list, [])`
+#> manual: Use `coalesce(var.null_list, [])` (fixes 2 uses)
 resource "aws_instance" "this" { security_groups = var.null_list[*].name }
 
 variable "extra" {

@@ -23,7 +23,7 @@ locals { a = var.on ? tostring(var.names) : "" }
 
 locals { a = try(tostring(terraform_data.three[*].id), "") }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `tostring` takes a string, not a list (the fallback always wins)
-#> guess: Use `[for o in terraform_data.three : tostring(o.id)]` for the whole call (for each element)
+#> guess: Use `[for o in terraform_data.three : tostring(o.id)]` (for each element)
 
 locals { a = try(keys(var.names), []) }
 #>                    ^^^^^^^^^ warning type-mismatch: `keys` takes a map, not a list (the fallback always wins)

@@ -78,7 +78,7 @@ locals { a = upper(var.null_object[*].name) }
 
 locals { a = join(var.names, var.names) }
 #>                ^^^^^^^^^ error type-mismatch: `join` takes a string, not a list
-#> guess: Use `[for o in var.names : join(o, var.names)]` for the whole call (for each element)
+#> guess: Use `[for o in var.names : join(o, var.names)]` (for each element)
 
 locals { a = cidrsubnets("10.0.0.0/8", var.ports) }
 #>                                     ^^^^^^^^^ error type-mismatch: `cidrsubnets` takes a number, not a list
@@ -319,7 +319,7 @@ locals { a = [for tags in values(var.sites)[*].tags : [for tag in tags : upper(t
 ### Only further arguments can be expanded
 locals { a = formatlist(var.names) }
 #>                      ^^^^^^^^^ error type-mismatch: `formatlist` takes a string, not a list
-#> guess: Use `[for o in var.names : formatlist(o)]` for the whole call (for each element)
+#> guess: Use `[for o in var.names : formatlist(o)]` (for each element)
 
 locals { a = max(var.ports, 1) }
 #>               ^^^^^^^^^ error type-mismatch: `max` takes numbers, not a list
@@ -329,7 +329,7 @@ locals { a = max(var.ports, 1) }
 locals { a = var.name == "" ? terraform_data.maybe[*].id : "none" }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list, the other a string
 #> unsafe: Use `one(terraform_data.maybe[*].id)` instead of `terraform_data.maybe[*].id`
-#> guess: Use `terraform_data.maybe[0].id` instead of `terraform_data.maybe[*].id` (only the first)
+#> guess: Use `terraform_data.maybe[0].id` (only the first)
 #> guess: Use `var.name == "" ? terraform_data.maybe[*].id : ["none"]` (both as lists)
 
 ### A loop without a filter doesn't search for one element

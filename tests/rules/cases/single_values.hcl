@@ -60,7 +60,7 @@ locals { a = try(element(var.names, terraform_data.single[*].input), "") }
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `element` takes a number, not a list (the fallback always wins)
 #> manual: Use `terraform_data.single.input`
 #> unsafe: Use `one(terraform_data.single[*].input)`
-#> guess: Use `[for o in…raform_data.single[*].input : element(var.names, o)]` for the whole call (for each element)
+#> guess: Use `[for o in terraform_data.single[*].input : element(var.names, o)]` (for each element)
 
 ### A block with `enabled` is no list, but it can be an element
 resource "terraform_data" "this" {
