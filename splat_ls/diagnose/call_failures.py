@@ -14,6 +14,7 @@ from splat_ls.diagnose.type_errors import is_assertion, is_intended
 from splat_ls.module.declaration import called_name, owner_address
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks, repetition_of
+from splat_ls.module.sources import Sources
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.value.failure import Failure, FailureKind
@@ -83,6 +84,30 @@ def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int =
     return _distinct(found)
 
 
+def evaluate_in_steps(caller: Module, placed: PlacedAttribute) -> Iterator[None]:
+    """For the `source` of a call, caches the inferences that `failures_in_call` needs, and yields after each.
+
+    All at once, they can take a second, in which the server couldn't answer a request.
+    """
+    seen: set[Sources[Module]] = set()  # Thousands of paths can lead to one module.
+
+    def evaluate(source: AttributeContext) -> Iterator[None]:
+        child = source.child
+        if child is None or source.called is None or child.sources in seen:
+            return
+        seen.add(child.sources)
+        for attribute in _reached_attributes(child, source.called, Evidence.CERTAIN):
+            if _is_source(attribute.placed):
+                yield from evaluate(attribute)
+            else:
+                attribute.module.inference(attribute.placed)
+                yield
+
+    source = AttributeContext(caller.by_default, placed)
+    if _is_source(placed) and source.is_surely_evaluated:
+        yield from evaluate(source)
+
+
 def _instances(source: AttributeContext, budget: int) -> list[CallStep]:
     """Returns the instances of a call if they have arguments of their own, or else the call as a whole."""
     block = source.placed.blocks[0]
@@ -101,17 +126,20 @@ def _is_reached(attribute: AttributeContext, evidence: Evidence) -> bool:
 def _failures(child: Module, called: Module, evidence: Evidence, budget: int) -> list[InnerFailure]:
     """Returns the failures in `called`, which is `child` with the arguments of a call."""
     found: list[InnerFailure] = []
-    for attributes in _attributes_by_instances(child):
-        if not _is_reached(AttributeContext(called, attributes[0]), evidence):
-            continue  # Most blocks of a large module are switched off, and are never parsed.
-        for placed in attributes:
-            attribute = AttributeContext(called, placed)
-            if _is_source(placed):
-                found += failures_in_call(attribute, evidence, budget)
-            else:
-                sites = [site for site in error_sites(attribute) if _counts(site, evidence)]
-                found += [InnerFailure(InnerAttribute(placed), site, site.failure.is_certain) for site in sites]
+    for attribute in _reached_attributes(child, called, evidence):
+        if _is_source(attribute.placed):
+            found += failures_in_call(attribute, evidence, budget)
+        else:
+            sites = [site for site in error_sites(attribute) if _counts(site, evidence)]
+            found += [InnerFailure(InnerAttribute(attribute.placed), site, site.failure.is_certain) for site in sites]
     return _distinct(found)
+
+
+def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> Iterator[AttributeContext]:
+    for attributes in _attributes_by_instances(child):
+        # Most blocks of a large module are switched off, and are never parsed.
+        if _is_reached(AttributeContext(called, attributes[0]), evidence):
+            yield from (AttributeContext(called, placed) for placed in attributes)
 
 
 def _counts(site: ErrorSite, evidence: Evidence) -> bool:
