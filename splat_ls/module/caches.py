@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field, replace
-from typing import Final
+from typing import Final, cast
 
 from splat_ls.module.queries import QueryCache
 from splat_ls.module.shared_calls import SharedCalls
@@ -33,7 +33,15 @@ class Caches:
         caches.own.entries = self.own.surviving(changed)
         caches.by_default.entries = self.by_default.surviving(changed)
         caches.inputs.entries = self.inputs.surviving(changed)
-        return caches
+        if any(address.startswith("terraform.") for address in changed):
+            return caches  # No reference leads to `required_providers`, but the types of resources depend on it.
+
+        def is_unaffected(attribute: Hashable) -> bool:
+            """A call records no dependencies, but `Inputs` has followed the attribute's references."""
+            entry = caches.inputs.entries.get(attribute)
+            return entry is not None and changed.isdisjoint(cast("frozenset[str]", entry.result))
+
+        return replace(caches, calls=self.calls.surviving(is_unaffected))
 
     def for_plan(self, cache: QueryCache) -> Caches:
         """Returns the caches for a variant that's its own `by_default`."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import partial
 from typing import Protocol, TypeAlias
@@ -36,9 +36,7 @@ class Inputs:
     def of_attribute(self, placed: PlacedAttribute) -> Variables:
         """Includes the variables that decide the instances of the blocks around the attribute."""
         placed = self._module.current(placed)
-        is_local = placed.blocks[0].type == "locals"  # Its block is replaced with each edit of another local.
-        key = placed.attribute if is_local else (placed.attribute, placed.blocks)
-        return self._cache.get(key, partial(self._of_attribute, placed))
+        return self._cache.get(attribute_key(placed), partial(self._of_attribute, placed))
 
     def of_address(self, address: str) -> Variables:
         if address.startswith("var."):
@@ -95,6 +93,13 @@ class Inputs:
             if read is None or f"var.{attribute.name}" in read:
                 parts.append(self.of_attribute(PlacedAttribute(attribute, start, blocks=(call.block,))))
         return _union(parts)
+
+
+def attribute_key(placed: PlacedAttribute) -> Hashable:
+    """Returns the cache key of an attribute. It's the same until the attribute's declaration is edited."""
+    if placed.blocks[0].type == "locals":
+        return placed.attribute  # Its block is replaced with each edit of another local.
+    return placed.attribute, placed.blocks
 
 
 def _references(expression: Expression) -> Iterator[Names]:

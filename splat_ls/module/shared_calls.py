@@ -14,20 +14,34 @@ from splat_ls.value.value import Provenance, Value
 T = TypeVar("T")
 
 _FIELDS: Final = [field.name for field in fields(Value)]
+_MAX_KEPT: Final = 20_000
+"""With more results and values, the next version starts empty. Each key that's typed in an argument adds some."""
 
 
 class SharedCalls:
     """The results in one version of a module, for all of its callers."""
 
     def __init__(self) -> None:
-        self._results: dict[Hashable, object] = {}
+        self._results: dict[Hashable, dict[Hashable, object]] = {}  # By attribute, then by key.
         self._numbers: dict[Value, int] = {}  # By identity, so that each value's content is only hashed once.
         self._numbers_by_content: dict[Hashable, int] = {}
 
-    def result(self, key: Hashable, compute: Callable[[], T]) -> T:
-        if key not in self._results:
-            self._results[key] = compute()
-        return cast("T", self._results[key])
+    def result(self, key: Hashable, compute: Callable[[], T], attribute: Hashable) -> T:
+        """Returns the shared result. It's kept after an edit only if it belongs to an `attribute` that's unaffected."""
+        results = self._results.setdefault(attribute, {})
+        if key not in results:
+            results[key] = compute()
+        return cast("T", results[key])
+
+    def surviving(self, is_unaffected: Callable[[Hashable], bool]) -> SharedCalls:
+        """Returns the results for the next version of the module."""
+        calls = SharedCalls()
+        kept = {attribute: results for attribute, results in self._results.items() if is_unaffected(attribute)}
+        if kept and sum(map(len, kept.values())) + len(self._numbers) <= _MAX_KEPT:
+            calls._results = kept
+            calls._numbers = self._numbers
+            calls._numbers_by_content = self._numbers_by_content
+        return calls
 
     def number_of(self, value: Value) -> int:
         """Returns the same number for values that are equal in every respect, to stand for them in a key."""

@@ -262,3 +262,66 @@ def test_no_step_evaluates_a_whole_called_module(monkeypatch):
     ((finding, _),) = published(workspace, cache)
     assert "o49" in finding.message
     assert max(after - before for before, after in pairwise([0, *totals, inferred.call_count])) < len(outputs) / 2
+
+
+CALL = """
+module "m" {
+  source = "./m"
+  ids    = ["a", "b"]
+  name   = "web"
+}
+"""
+CALLED = """
+terraform {
+  required_providers { aws = { source = "example/aws" } }
+}
+variable "ids" {}
+variable "name" {}
+variable "position" { default = 0 }
+locals { first = 0 }
+module "inner" { source = "./inner" }
+resource "terraform_data" "copy" { count = 1 }
+resource "terraform_data" "this" {
+  count = length(terraform_data.copy)
+  input = var.ids[var.position + local.first + module.inner.offset + count.index]
+}
+resource "aws_instance" "this" { ami = var.ids }
+output "name" { value = upper(var.name) }
+"""
+CALLER_AND_CALLED = {"main.tf": CALL, "m/main.tf": CALLED, "m/inner/main.tf": 'output "offset" { value = 0 }\n'}
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new"),
+    [
+        ("main.tf", '["a", "b"]', "[]"),
+        ("m/main.tf", "default = 0", "default = 2"),
+        ("m/main.tf", "first = 0", "first = 2"),
+        ("m/main.tf", "count = 1", "count = 3"),
+        ("m/main.tf", "example/aws", "hashicorp/aws"),
+        ("m/inner/main.tf", "value = 0", "value = 2"),
+    ],
+)
+def test_an_edit_makes_a_call_fail_and_its_undo_repairs_it(name, old, new):
+    workspace = workspace_of(CALLER_AND_CALLED)
+    cache = FindingCache(RULES)
+    assert published(workspace, cache) == []
+    replace_in(workspace, name, old, new)
+    ((finding, _),) = published(workspace, cache)
+    assert "the module's" in finding.message
+    replace_in(workspace, name, new, old)
+    assert published(workspace, cache) == []
+
+
+@pytest.mark.parametrize(("name", "old", "new"), [("main.tf", '"web"', '"db"'), ("m/main.tf", "upper(", "lower(")])
+def test_an_edit_does_not_evaluate_the_rest_of_a_called_module_again(monkeypatch, name, old, new):
+    workspace = workspace_of(CALLER_AND_CALLED)
+    cache = FindingCache(RULES)
+    published(workspace, cache)
+    inferred = Mock(wraps=infer)
+    monkeypatch.setattr("splat_ls.module.module.infer", inferred)
+    replace_in(workspace, name, old, new)
+    published(workspace, cache)
+    addresses = {call.kwargs["address"] for call in inferred.call_args_list}
+    assert "output.name" in addresses
+    assert "local.first" not in addresses
