@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Hashable
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field, replace
-from typing import Final, cast
+from typing import Final, TypeAlias, cast
+from weakref import WeakValueDictionary
 
 from splat_ls.module.queries import QueryCache
 from splat_ls.module.shared_calls import SharedCalls
@@ -14,7 +15,11 @@ DEFAULTS: Final = "(defaults)"
 """A dependency of each result that may differ by default. A plan reuses all other results."""
 
 
-@dataclass(frozen=True, slots=True)
+Copies: TypeAlias = "WeakValueDictionary[Hashable, Caches]"
+"""The caches that modules share if they and their children have the same trees. No cached result holds a path."""
+
+
+@dataclass(frozen=True, eq=False)
 class Caches:
     own: QueryCache
     by_default: QueryCache

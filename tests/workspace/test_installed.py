@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
+from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
+from splat_ls.cli.app import cli
 from splat_ls.workspace.workspace import Workspace
 from tests.support.terraform import plan_errors
 from tests.workspace.support import check, findings, write
@@ -165,6 +169,27 @@ def test_a_new_init_is_noticed(tmp_path):
         workspace.invalidate()
         lengths.append(workspace.module(str(tmp_path / "main.tf")).value("output.ids").length)
     assert lengths == [None, 2, None, 2]
+
+
+def install_copy(root, inner_code):
+    """Installs a module that passes on the `ids` of its own local module."""
+    write(root, {"main.tf": MISTAKE + call(), ".terraform/modules/net/inner/main.tf": inner_code})
+    install(root, record(), code=PASS_ON + call("./inner"))
+
+
+def test_each_finding_points_at_its_own_copy(tmp_path):
+    install_copy(tmp_path / "dev", NET)
+    install_copy(tmp_path / "prod", NET)
+    output = CliRunner().invoke(cli, ["check", "--format=json", "--jobs=1", str(tmp_path)]).stdout
+    notes = [finding["related"][0]["filename"] for finding in json.loads(output)]
+    assert [Path(note).parts[-6] for note in notes] == ["dev", "prod"]
+
+
+def test_copies_that_only_differ_further_in_have_their_own_types(tmp_path):
+    install_copy(tmp_path / "dev", NET)
+    install_copy(tmp_path / "prod", 'output "ids" { value = [{ id = 1 }] }\n')
+    install_copy(tmp_path / "test", NET)
+    assert re.findall(r"(\w+).main\.tf:", check(tmp_path)) == ["dev", "test"]
 
 
 @pytest.mark.engine
