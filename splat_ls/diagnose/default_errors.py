@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
-from splat_ls.diagnose.messages import as_code
+from splat_ls.diagnose.phrases import as_code
 from splat_ls.diagnose.type_errors import is_assertion, is_intended
 from splat_ls.diagnose.value_source import Source, source_of, weaker_variables
 from splat_ls.module.declaration import owner_address, tfvars_address

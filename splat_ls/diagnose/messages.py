@@ -2,12 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from itertools import takewhile
 from typing import Final, NamedTuple
 
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
+from splat_ls.diagnose.phrases import as_clause, as_code, short_code
+from splat_ls.diagnose.type_words import (
+    a_kind,
+    contrast,
+    innermost_difference,
+    is_same_collection,
+    plural_kind,
+    unshared_attribute,
+)
 from splat_ls.functions.signatures import signature
 from splat_ls.intent.single_objects import is_assigned_block
 from splat_ls.semantic.context import Context
@@ -29,52 +37,18 @@ from splat_ls.syntax.nodes import (
     has_splat,
     key_name,
 )
-from splat_ls.text.markup import code_span
-from splat_ls.value.convert import Fit, fit, missing_attribute
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
-from splat_ls.value.type import MAPS, SEQUENCES, UNTYPED, Kind, Type
-from splat_ls.value.unify import unify
+from splat_ls.value.type import UNTYPED, Kind
 from splat_ls.value.value import Nullness, Tristate, Value
 
-_MAX_CODE: Final = 40
-_COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
 _WRONG_VALUES: Final = {
     "formatlist": "takes lists of the same length",
     "index": "finds no such element",
     "slice": "takes indexes within the list",
     "zipmap": "takes one key for each value",
 }
-
-
-def as_code(text: str) -> str:
-    """Returns code for use in a sentence: on one line, and only its end if it's long."""
-    text = one_line(text)
-    if len(text) <= _MAX_CODE:
-        return code_span(text)
-    earliest = len(text) + 1 - _MAX_CODE
-    for offset in range(earliest, len(text)):
-        starts_word = text[offset].isalpha() and text[offset - 1] in ' .(["_-'
-        if starts_word:
-            return code_span(f"…{text[offset:]}")
-    return code_span(f"…{text[earliest:]}")
-
-
-def short_code(text: str) -> str | None:
-    """Returns code for use in a sentence, or None if it would have to be cut."""
-    return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
-
-
-def attribute_name(context: Context) -> str:
-    """Returns the name of the attribute that a node is in, for use in a sentence: `local.ids`, `for_each`."""
-    name = context.placed.attribute.name
-    return as_code(f"local.{name}" if context.placed.blocks[0].type == "locals" else name)
-
-
-def as_clause(sentence: str) -> str:
-    """Returns a sentence for use inside another one."""
-    return sentence[0].lower() + sentence[1:]
 
 
 def describe(site: ErrorSite) -> str:
@@ -128,29 +102,6 @@ def describe_catch(site: ErrorSite) -> str | None:
     if site.context.node.start >= call.arguments[-1].start:
         return None  # The last argument has no fallback.
     return "the fallback always wins" if is_certain else "the fallback hides this"
-
-
-def a_kind(type_: Type) -> str:
-    """Returns the kind of a type with its article: `a list`, `an object`."""
-    nouns = _alternatives(_nouns(type_))
-    return f"an {nouns}" if nouns[0] == "o" else f"a {nouns}"
-
-
-def _plural_kind(type_: Type) -> str:
-    """Returns `lists`, or `bools, lists or maps`."""
-    return _alternatives([f"{noun}s" for noun in _nouns(type_)])
-
-
-def _nouns(type_: Type) -> list[str]:
-    """People call a tuple a list, and an object with arbitrary keys a map."""
-    if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
-        return [str(type_.kind.value)]
-    return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
-
-
-def _alternatives(words: Sequence[str]) -> str:
-    *others, last = words
-    return f"{', '.join(others)} or {last}" if others else last
 
 
 def _describe_count(call: Call) -> str:
@@ -248,25 +199,25 @@ def _describe_mismatch(site: ErrorSite) -> str:
 
     if failure.demand is Demand.OTHER_RESULT:
         return _describe_results(site)
-    expected, actual = _contrast(failure.expected, failure.actual)
+    expected, actual = contrast(failure.expected, failure.actual)
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
     if is_assigned_block(context):
         return f"{as_code(context.placed.attribute.name)} takes no object. A nested block is written without `=`"
     if _is_meant_to_be_joined(context, failure.actual):
-        return f"`+` can't join {_plural_kind(failure.actual.type)}"
+        return f"`+` can't join {plural_kind(failure.actual.type)}"
 
     if isinstance(call := context.consumer, Call):
         if call.name in ("tonumber", "tobool") and failure.actual.is_primitive:
             return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
         takes_any_elements = failure.expected.element == UNTYPED
-        if takes_any_elements and _is_same_collection(failure.expected, failure.actual.type):
+        if takes_any_elements and is_same_collection(failure.expected, failure.actual.type):
             return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
-            expected = _plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
+            expected = plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
     is_declared = failure.demand is Demand.ATTRIBUTE  # Otherwise, the expected type may be that of a secret value.
-    if is_declared and (difference := _difference(failure.expected, failure.actual)):
+    if is_declared and (difference := innermost_difference(failure.expected, failure.actual)):
         subject = _requirement(context).subject
         return f"{subject} needs {as_code(difference.path)} to be {difference.expected}, not {difference.actual}"
     if actual == expected:
@@ -284,13 +235,13 @@ def _describe_results(site: ErrorSite) -> str:
         and _may_name_keys(site.context, node.yes)
         and _may_name_keys(site.context, node.no)
     ):
-        if difference := _difference(failure.expected, failure.actual):
+        if difference := innermost_difference(failure.expected, failure.actual):
             path = as_code(difference.path)
             return f"{path} is {difference.actual} in one result, but {difference.expected} in the other"
-        if unshared := _unshared_attribute(failure.expected, failure.actual.type):
+        if unshared := unshared_attribute(failure.expected, failure.actual.type):
             name = unshared.removeprefix("[*]").removeprefix(".")
             return f"Only one result has {as_code(name)}, so their types differ"
-    expected, actual = _contrast(failure.expected, failure.actual)
+    expected, actual = contrast(failure.expected, failure.actual)
     if actual == expected:
         return "The results have different types"
     return f"One result is {actual}, the other {expected}"
@@ -310,11 +261,6 @@ def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
             adds_number = value.is_collection and other.type.kind is Kind.NUMBER and other.error is None
             return not adds_number and value.type.kind is not Kind.BOOL
     return False
-
-
-def _is_same_collection(first: Type, second: Type) -> bool:
-    """Returns whether two types can both be sequences, or both maps."""
-    return any(first.kinds & kinds and second.kinds & kinds for kinds in (SEQUENCES, MAPS))
 
 
 class _Verb(NamedTuple):
@@ -358,78 +304,3 @@ def _requirement(context: Context) -> _Requirement:
         case None:
             return _Requirement(as_code(context.placed.attribute.name), _TAKES)
     return _Requirement("A condition", _MUST_BE)
-
-
-def _contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a_kind) -> tuple[str, str]:
-    """Returns the expected and the actual type, just deep enough to show the difference."""
-    wanted = name_kind(expected)
-    given = name_kind(actual.type)
-    if not _is_same_collection(expected, actual.type):
-        return wanted, given
-    if name := missing_attribute(actual, expected):
-        return f"{wanted} with {as_code(name)}", f"{given} without it"
-
-    if misfit := _misfit(expected, actual):
-        key, member = misfit
-        inner_wanted, inner_given = _contrast(expected.member(key), member, name_kind=_plural_kind)
-        if actual.is_map:
-            given = wanted  # An object converts to a map, so that isn't the difference.
-        return f"{wanted} of {inner_wanted}", f"{given} of {inner_given}"
-    return wanted, given
-
-
-class _Difference(NamedTuple):
-    """An attribute inside a value, such as `disks[*].size`, with its expected and its actual type."""
-
-    path: str
-    expected: str
-    actual: str
-
-
-def _difference(expected: Type, actual: Value) -> _Difference | None:
-    """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
-
-    Its path only has names from the expected type, so the keys of a map are left out.
-    """
-    found = None
-    path = ""
-    while _is_same_collection(expected, actual.type) and not missing_attribute(actual, expected):
-        misfit = _misfit(expected, actual)
-        if misfit is None:
-            break
-        key, actual = misfit
-        is_attribute = expected.attributes is not None
-        expected = expected.member(key)
-        if is_attribute:
-            path += f".{key}"
-            wanted, given = _contrast(expected, actual)
-            found = _Difference(path.removeprefix("."), wanted, given) if wanted != given else None
-        elif path:
-            path += "[*]"
-    return found
-
-
-def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
-    """Returns the first member that doesn't fit its expected type, after its key."""
-    members = actual.members or (actual.each,)
-    keys: Sequence[str | int] = actual.names or range(len(members))
-    for key, member in zip(keys, members, strict=True):
-        if fit(member, expected.member(key)) is not Fit.POSSIBLE:
-            return key, actual.inherited(member)
-    return None
-
-
-def _unshared_attribute(first: Type, second: Type) -> str | None:
-    """Returns the path of an attribute that keeps two types from unifying, because only one of them has it."""
-    if unify([first, second]) is not None:
-        return None
-    if first.attributes is not None and second.attributes is not None:
-        if unshared := first.attributes.keys() ^ second.attributes.keys():
-            return f".{min(unshared)}"
-        for name, member in first.attributes.items():
-            if path := _unshared_attribute(member, second.attributes[name]):
-                return f".{name}{path}"
-    elif first.kinds & SEQUENCES and second.kinds & SEQUENCES:
-        path = _unshared_attribute(first.member(0), second.member(0))
-        return path and f"[*]{path}"
-    return None

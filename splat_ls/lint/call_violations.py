@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.diagnose.call_problems import CallProblem
-from splat_ls.diagnose.messages import as_clause, as_code, describe
+from splat_ls.diagnose.messages import describe
+from splat_ls.diagnose.phrases import as_clause, as_code
 from splat_ls.diagnose.unknown_instances import left_unknown_by
 from splat_ls.lint.rule import Violation
 from splat_ls.lint.settings import Severity

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from splat_ls.diagnose.default_errors import describe_sources, tfvars_name
-from splat_ls.diagnose.messages import as_clause, as_code
+from splat_ls.diagnose.phrases import as_clause, as_code
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.module.module import Module

@@ -4,7 +4,7 @@ from collections.abc import Hashable, Iterator
 from dataclasses import replace
 from typing import Final
 
-from splat_ls.diagnose.messages import as_code
+from splat_ls.diagnose.phrases import as_code
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import similar_attribute

@@ -15,7 +15,7 @@ from itertools import islice
 from typing import Final, NamedTuple
 
 from splat_ls.diagnose.error_site import error_sites
-from splat_ls.diagnose.messages import attribute_name
+from splat_ls.diagnose.phrases import attribute_name
 from splat_ls.diagnose.type_errors import is_intended
 from splat_ls.fixes.fix import Applicability, CauseFix, Fix
 from splat_ls.fixes.place import with_place

@@ -1,0 +1,40 @@
+"""Fits code, names and clauses into a sentence."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.semantic.context import Context
+from splat_ls.splat.render import one_line
+from splat_ls.text.markup import code_span
+
+_MAX_CODE: Final = 40
+
+
+def as_code(text: str) -> str:
+    """Returns code for use in a sentence: on one line, and only its end if it's long."""
+    text = one_line(text)
+    if len(text) <= _MAX_CODE:
+        return code_span(text)
+    earliest = len(text) + 1 - _MAX_CODE
+    for offset in range(earliest, len(text)):
+        starts_word = text[offset].isalpha() and text[offset - 1] in ' .(["_-'
+        if starts_word:
+            return code_span(f"…{text[offset:]}")
+    return code_span(f"…{text[earliest:]}")
+
+
+def short_code(text: str) -> str | None:
+    """Returns code for use in a sentence, or None if it would have to be cut."""
+    return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
+
+
+def attribute_name(context: Context) -> str:
+    """Returns the name of the attribute that a node is in, for use in a sentence: `local.ids`, `for_each`."""
+    name = context.placed.attribute.name
+    return as_code(f"local.{name}" if context.placed.blocks[0].type == "locals" else name)
+
+
+def as_clause(sentence: str) -> str:
+    """Returns a sentence for use inside another one."""
+    return sentence[0].lower() + sentence[1:]

@@ -1,0 +1,117 @@
+"""Names types as people do, and says where two of them differ."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Final, NamedTuple
+
+from splat_ls.diagnose.phrases import as_code
+from splat_ls.value.convert import Fit, fit, missing_attribute
+from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
+from splat_ls.value.unify import unify
+from splat_ls.value.value import Value
+
+_COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
+
+
+def a_kind(type_: Type) -> str:
+    """Returns the kind of a type with its article: `a list`, `an object`."""
+    nouns = _alternatives(_nouns(type_))
+    return f"an {nouns}" if nouns[0] == "o" else f"a {nouns}"
+
+
+def plural_kind(type_: Type) -> str:
+    """Returns `lists`, or `bools, lists or maps`."""
+    return _alternatives([f"{noun}s" for noun in _nouns(type_)])
+
+
+def _nouns(type_: Type) -> list[str]:
+    """People call a tuple a list, and an object with arbitrary keys a map."""
+    if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
+        return [str(type_.kind.value)]
+    return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
+
+
+def _alternatives(words: Sequence[str]) -> str:
+    *others, last = words
+    return f"{', '.join(others)} or {last}" if others else last
+
+
+def is_same_collection(first: Type, second: Type) -> bool:
+    """Returns whether two types can both be sequences, or both maps."""
+    return any(first.kinds & kinds and second.kinds & kinds for kinds in (SEQUENCES, MAPS))
+
+
+def contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a_kind) -> tuple[str, str]:
+    """Returns the expected and the actual type, just deep enough to show the difference."""
+    wanted = name_kind(expected)
+    given = name_kind(actual.type)
+    if not is_same_collection(expected, actual.type):
+        return wanted, given
+    if name := missing_attribute(actual, expected):
+        return f"{wanted} with {as_code(name)}", f"{given} without it"
+
+    if misfit := _misfit(expected, actual):
+        key, member = misfit
+        inner_wanted, inner_given = contrast(expected.member(key), member, name_kind=plural_kind)
+        if actual.is_map:
+            given = wanted  # An object converts to a map, so that isn't the difference.
+        return f"{wanted} of {inner_wanted}", f"{given} of {inner_given}"
+    return wanted, given
+
+
+class Difference(NamedTuple):
+    """An attribute inside a value, such as `disks[*].size`, with its expected and its actual type."""
+
+    path: str
+    expected: str
+    actual: str
+
+
+def innermost_difference(expected: Type, actual: Value) -> Difference | None:
+    """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
+
+    Its path only has names from the expected type, so the keys of a map are left out.
+    """
+    found = None
+    path = ""
+    while is_same_collection(expected, actual.type) and not missing_attribute(actual, expected):
+        misfit = _misfit(expected, actual)
+        if misfit is None:
+            break
+        key, actual = misfit
+        is_attribute = expected.attributes is not None
+        expected = expected.member(key)
+        if is_attribute:
+            path += f".{key}"
+            wanted, given = contrast(expected, actual)
+            found = Difference(path.removeprefix("."), wanted, given) if wanted != given else None
+        elif path:
+            path += "[*]"
+    return found
+
+
+def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
+    """Returns the first member that doesn't fit its expected type, after its key."""
+    members = actual.members or (actual.each,)
+    keys: Sequence[str | int] = actual.names or range(len(members))
+    for key, member in zip(keys, members, strict=True):
+        if fit(member, expected.member(key)) is not Fit.POSSIBLE:
+            return key, actual.inherited(member)
+    return None
+
+
+def unshared_attribute(first: Type, second: Type) -> str | None:
+    """Returns the path of an attribute that keeps two types from unifying, because only one of them has it."""
+    if unify([first, second]) is not None:
+        return None
+    if first.attributes is not None and second.attributes is not None:
+        if unshared := first.attributes.keys() ^ second.attributes.keys():
+            return f".{min(unshared)}"
+        for name, member in first.attributes.items():
+            if path := unshared_attribute(member, second.attributes[name]):
+                return f".{name}{path}"
+    elif first.kinds & SEQUENCES and second.kinds & SEQUENCES:
+        path = unshared_attribute(first.member(0), second.member(0))
+        return path and f"[*]{path}"
+    return None
