@@ -22,9 +22,11 @@ class ReadError(NamedTuple):
 class DataTree(Tree):
     """It keeps the file's own text, to tell when it changes. So it can't be edited, and its offsets are of no use."""
 
-    def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], values: str | None = None) -> None:
+    def __init__(
+        self, text: str, read: Callable[[], Sequence[Block] | ReadError], values_block: str | None = None
+    ) -> None:
         super().__init__(Document(text))
-        self.values = values
+        self.values_block = values_block
         """For tfvars, the type of the block that holds the values."""
         self._read = read
 
@@ -45,7 +47,7 @@ class DataTree(Tree):
 
 def values_block(tree: Tree) -> str | None:
     """Returns the type of the block with a file's values. None unless it's read as tfvars, whatever its name."""
-    return tree.values if isinstance(tree, DataTree) else None
+    return tree.values_block if isinstance(tree, DataTree) else None
 
 
 def is_unreadable(tree: Tree) -> bool:
