@@ -11,7 +11,7 @@ from splat_ls.fixes.keep_order import ordered_loop
 from splat_ls.fixes.replace import replace_node
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_as_number, is_used_by_position
-from splat_ls.lint.attribute_checker import Fixes, Unchecked, check_guarded
+from splat_ls.lint.attribute_checker import WITHOUT_FIXES, Unchecked, check_guarded
 from splat_ls.lint.checker import check_once, in_file, unsuppressed
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Topic, Violation
@@ -115,7 +115,7 @@ def has_invalid_for_each(module: Module, address: str) -> bool:
             return True
         if module.by_default.inference(placed).value.type.kind in (Kind.LIST, Kind.TUPLE):
             return True
-        findings, _ = check_guarded(placed, module, RULES, Settings(), Fixes.NONE)
+        findings, _ = check_guarded(placed, module, RULES, Settings(), WITHOUT_FIXES)
         return any(finding.severity is Severity.ERROR or Topic.INSTANCES in finding.topics for finding in findings)
     return False
 

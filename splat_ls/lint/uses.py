@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from splat_ls.diagnose.shared_cause import SharedCause
-from splat_ls.lint.attribute_checker import Fixes, check_guarded, is_trivial
+from splat_ls.lint.attribute_checker import WITHOUT_FIXES, check_guarded, is_trivial
 from splat_ls.lint.finding import Finding, Placed
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings
@@ -26,7 +26,7 @@ def uses_in(
 
     def find(attribute: AttributeContext) -> list[Finding]:
         # The check of the file itself reports an attribute that can't be checked.
-        findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), Fixes.NONE)
+        findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
         uses = [replace(finding, cause=finding.cause or finding.shape) for finding in findings]
         return [use.shifted(-attribute.placed.start) for use in uses if use.cause]  # A local can move in its block.
 
