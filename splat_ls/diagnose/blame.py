@@ -41,11 +41,11 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
         yield from filter(gives_value, changed)  # `create = true` only leads to the typo.
     # `with_gateway = true` reaches `element(var.ranges, 0)`, which is empty by default.
     yield from (name for name in changed if passed[name].type.kind is Kind.BOOL)
-    # The call lacks `subnet`, and its other arguments only create the instances that read it.
-    yield from filter(gives_value, origins)
-    yield from filter(gives_value, changed)
+    # The call lacks `subnet`, or `size = 0` leaves `range(var.size)` empty. `names` only creates the instances.
+    missing = sorted(read.difference(arguments))
+    yield from filter(gives_value, [*origins, *changed, *passed, *missing])
+    # `mode = "spare"` leads an installed module to `local.spares[0]` of its own empty list.
     yield from changed
-    yield from filter(gives_value, [*passed, *sorted(read.difference(arguments))])
 
 
 def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:

@@ -171,6 +171,15 @@ def test_a_new_init_is_noticed(tmp_path):
     assert lengths == [None, 2, None, 2]
 
 
+def test_an_argument_that_leads_to_a_bug_in_the_module(tmp_path):
+    code = (
+        'variable "mode" {}\nlocals { spares = [] }\noutput "a" { value = var.mode == "spare" ? local.spares[0] : 0 }'
+    )
+    write(tmp_path, {"main.tf": 'module "net" {\n  source = "org/net/aws"\n  mode = "spare"\n}\n'})
+    install(tmp_path, record(), code=code)
+    assert findings(tmp_path) == ["main.tf:3 fails-by-default"]
+
+
 def install_copy(root, inner_code):
     """Installs a module that passes on the `ids` of its own local module."""
     write(root, {"main.tf": MISTAKE + call(), ".terraform/modules/net/inner/main.tf": inner_code})

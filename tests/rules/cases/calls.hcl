@@ -514,6 +514,55 @@ resource "terraform_data" "this" {
   input    = "${each.key}-${var.subnet}"
 }
 
+### Another argument only creates the instances that fail
+module "child" {
+  source = "./child"
+#>         ^^^^^^^^^ warning fails-by-default: Without `subnet`, the module's `terraform_data.this` fails: `var.subnet` is null
+  names  = ["web"]
+}
+#- child/main.tf
+variable "names" {}
+variable "subnet" { default = null }
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = "${each.key}-${var.subnet}"
+}
+
+module "child" {
+  source = "./child"
+  names  = ["web"]
+  size   = 0
+#>         ^ warning fails-by-default: This makes the module's `terraform_data.this` fail: `range(var.size)` is empty
+}
+#- child/main.tf
+variable "names" {}
+variable "size" {}
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = element(range(var.size), 0)
+}
+
+module "child" {
+  source = "./child"
+#>         ^^^^^^^^^ warning fails-by-default: Without `spares`, the module's `terraform_data.this` fails: `distinct(var.spares)` is empty
+  names  = ["web"]
+}
+#- child/main.tf
+variable "names" {}
+variable "spares" { default = [] }
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = element(distinct(var.spares), 0)
+}
+
+### No argument differs from its default
+module "child" { source = "./child" }
+#>                        ^^^^^^^^^ warning fails-by-default: Without `extra`, the module's `output.first` fails: `concat(var.zones, var.extra)` is empty
+#- child/main.tf
+variable "zones" { default = [] }
+variable "extra" { default = [] }
+output "first" { value = concat(var.zones, var.extra)[0] }
+
 ### One argument breaks the module in two ways
 module "child" {
   source = "./child"
