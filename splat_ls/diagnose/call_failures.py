@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
@@ -136,10 +136,15 @@ def _failures(child: Module, called: Module, evidence: Evidence, budget: int) ->
 
 
 def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> Iterator[AttributeContext]:
-    for attributes in _attributes_by_instances(child):
-        # Most blocks of a large module are switched off, and are never parsed.
+    """Skips the blocks that are switched off, with all blocks in them. In a large module, that's most of them."""
+    unreached: set[Block] = set()
+    for blocks, attributes in _attributes_by_instances(child).items():
+        if not unreached.isdisjoint(blocks):
+            continue
         if _is_reached(AttributeContext(called, attributes[0]), evidence):
             yield from (AttributeContext(called, placed) for placed in attributes)
+        else:
+            unreached.add(blocks[-1])
 
 
 def _counts(site: ErrorSite, evidence: Evidence) -> bool:
@@ -158,17 +163,17 @@ def _is_source(placed: PlacedAttribute) -> bool:
     return placed.attribute.name == "source" and called_name(placed) is not None
 
 
-def _attributes_by_instances(module: Module) -> Sequence[Sequence[PlacedAttribute]]:
+def _attributes_by_instances(module: Module) -> Mapping[tuple[Block, ...], Sequence[PlacedAttribute]]:
     """Returns the attributes that arguments may break, grouped by the blocks whose instances they're evaluated for."""
 
-    def find() -> list[list[PlacedAttribute]]:
+    def find() -> dict[tuple[Block, ...], list[PlacedAttribute]]:
         groups: dict[tuple[Block, ...], list[PlacedAttribute]] = {}
         for placed in _evaluated_attributes(module):
             if _is_source(placed) or _may_depend_on_arguments(module, placed):
                 groups.setdefault(repeating_blocks(placed), []).append(placed)
-        return list(groups.values())
+        return groups
 
-    return module.cached(_attributes_by_instances, find) or ()
+    return module.cached(_attributes_by_instances, find) or {}
 
 
 def _evaluated_attributes(module: Module) -> Iterator[PlacedAttribute]:
