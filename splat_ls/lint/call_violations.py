@@ -19,8 +19,10 @@ def call_violation(problem: CallProblem, argument: AttributeContext, severity: S
     """Returns the violation for a failure in the module that an argument is to blame for."""
     address = as_code(problem.failure.attribute.in_called_module.address)
     reason = as_clause(describe(problem.failure.site))
-    if problem.is_missing:
+    if problem.is_missing and problem.lacks_value:
         message = f"Without {as_code(problem.variable)}, the module's {address} fails: {reason}"
+    elif problem.is_missing:  # Another value may fail, too: `concat([{ nmae = "a" }], var.env)`.
+        message = f"With the default of {as_code(problem.variable)}, the module's {address} fails: {reason}"
     else:
         message = f"This makes the module's {address} fail: {reason}"
     return _violation(argument, message, severity)
