@@ -14,7 +14,7 @@ class SharedCause:
     """Equal for all uses in a module. It refers to no tree, so it stays valid when other code is edited."""
 
     address: str | None
-    """The local, output or variable. None for a `for_each` or a loop, whose uses are all in its block."""
+    """The local, output or variable. None for a `for_each`, a loop or an argument, whose uses are all in its block."""
     part: tuple[str | int, ...] = ()
     """Tells the causes in one declaration or block apart."""
     calls: tuple[str, ...] = ()

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Final
 
 from splat_ls.diagnose.phrases import as_code
+from splat_ls.diagnose.shared_cause import SharedCause
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import similar_attribute
@@ -12,7 +13,7 @@ from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import through_locals
-from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Tuple, key_name
+from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, ObjectItem, Tuple, key_name
 from splat_ls.text.span import TextEdit
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.value.value import unknown_value
@@ -34,8 +35,8 @@ class IgnoredAttribute(Rule):
 
     Correct the name, or remove the attribute. A corrected name changes what's deployed, so `fix` leaves it to you.
 
-    Only keys that are written in the argument are reported. A local may have other readers, so its keys are only
-    reported if they're one typo away from an attribute that isn't set.
+    Only keys that are written in the argument are reported, unless their value is null. A local may have other
+    readers, so its keys are only reported if they're one typo away from an attribute that isn't set.
     """
 
     code = "ignored-attribute"
@@ -62,6 +63,7 @@ module "written" {
     e = { owner = "post", labels = { encryptd = "no" } }
     f = { owner = "post", alarm = { low = { depth = 1 } }["low"] }
     g = var.wide["g"]
+    h = { owner = "post", region = null }
   }
 }
 
@@ -98,9 +100,9 @@ variable "queues" {
             return
         typos: dict[str, str] = {}
         for literal, type_ in _object_literals(attribute.root, variable.typed.type, seen=set()):
-            for key, name, meant in _ignored_keys(literal, type_):
+            for item, name, meant in _ignored_keys(literal, type_):
                 if literal.attribute.identity == attribute.identity:
-                    yield _in_argument(literal, key, name, meant)
+                    yield _in_argument(literal, item, name, meant)
                 elif meant:
                     typos[name] = meant
         for name, meant in typos.items():
@@ -108,26 +110,30 @@ variable "queues" {
             yield Violation(attribute.root, message, span=attribute.root.short_span)
 
 
-def _in_argument(literal: Context, key: Expression, name: str, meant: str | None) -> Violation:
+def _in_argument(literal: Context, item: ObjectItem, name: str, meant: str | None) -> Violation:
     message = f"The type of {as_code(literal.placed.attribute.name)} has no {as_code(name)} here, so it's ignored"
-    span = literal.span(key)
+    span = literal.span(item.key)
     rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
-    return Violation(literal, message, fixes=[rename], span=span)
+    # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
+    cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name))
+    return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 
-def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[Expression, str, str | None]]:
-    """Yields each key that an object type lacks, with its name and the attribute that it may be a typo for."""
+def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
+    """Yields each item that an object type lacks, with its name and the attribute that it may be a typo for."""
     assert isinstance(literal.node, Object)
     declared = type_.attributes or {}
-    keys = {key_name(item): item.key for item in literal.node.items}
-    unset = {name: member for name, member in declared.items() if name not in keys}
-    for name, key in keys.items():
+    items = {key_name(item): item for item in literal.node.items}
+    unset = {name: member for name, member in declared.items() if name not in items}
+    for name, item in items.items():
         if name is None or name in declared:
             continue
+        if literal.value(item.value).is_null:
+            continue  # Nothing is lost with `socket = null`.
         meant = similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
         if meant in type_.required:
             continue  # `{ ownr = "post" }` lacks `owner`, which is a `type-mismatch`.
-        yield key, name, meant
+        yield item, name, meant
 
 
 def _object_literals(context: Context, type_: Type, seen: set[Hashable]) -> Iterator[tuple[Context, Type]]:

@@ -620,3 +620,52 @@ module "child" {
 #- child/main.tf
 variable "entries" { type = map(string) }
 output "by_name" { value = zipmap(keys(var.entries), compact([for entry in var.entries : entry])) }
+
+### A type that lacks an attribute is one cause, but a repeated typo isn't
+module "child" {
+  source = "./child"
+  env = [
+    { name = "A", secret = true, vaule = 1 },
+#>                ^^^^^^ warning ignored-attribute: The type of `env` has no `secret` here, so it's ignored
+#>                               ^^^^^ warning ignored-attribute: The type of `env` has no `vaule` here, so it's ignored
+#> manual: Use `value`
+    { name = "B", secret = true, "vaule" = 2 },
+#>                               ^^^^^^^ warning ignored-attribute: The type of `env` has no `vaule` here, so it's ignored
+#> manual: Use `value` instead of `vaule`
+  ]
+}
+#- child/main.tf
+variable "env" { type = list(object({ name = string, value = optional(string) })) }
+
+### A wrong type that no argument is sure to repair
+module "child" { source = "./child" }
+#>                        ^^^^^^^^^ warning type-mismatch: With the default of `env`, the module's `output.names` fails: the elements have no `name`
+#- child/main.tf
+variable "env" { default = [] }
+output "names" { value = [for entry in concat([{ nmae = "A" }], var.env) : entry.name] }
+
+### A block in one that's switched off
+module "child" {
+  source = "./child"
+  disks  = []
+  nics   = [1]
+#>         ^^^ warning type-mismatch: This makes the module's `other_thing.this` fail: `var.nics` has no `[2]`
+}
+#- child/main.tf
+variable "disks" {}
+variable "nics" {}
+resource "other_thing" "this" {
+  dynamic "disk" {
+    for_each = var.disks
+    content {
+      dynamic "label" {
+        for_each = var.nics
+        content { name = var.nics[1] }
+      }
+    }
+  }
+  dynamic "nic" {
+    for_each = var.nics
+    content { name = var.nics[2] }
+  }
+}
