@@ -18,7 +18,7 @@ end
 local function check_server()
   local clients = vim.lsp.get_clients({ name = "splat_ls" })
   for _, client in ipairs(clients) do
-    health.ok(("Running, for %d open files"):format(vim.tbl_count(client.attached_buffers)))
+    health.ok(("Running. Open files: %d"):format(vim.tbl_count(client.attached_buffers)))
   end
   if not vim.lsp.is_enabled("splat_ls") then
     health.warn("Not enabled", '`vim.lsp.enable("splat_ls")`')
