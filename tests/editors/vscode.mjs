@@ -10,6 +10,9 @@ const BACKUP = `variable "on" { default = true }
 resource "terraform_data" "backup" { count = var.on ? 1 : 0 }
 output "backup" { value = terraform_data.backup[0].id }
 `;
+const WORKERS = `resource "terraform_data" "worker" { for_each = toset(["a", "b"]) }
+output "inputs" { value = terraform_data.worker[*].input }
+`;
 
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");
@@ -84,6 +87,18 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.locator(".markers-panel .monaco-list-row", { hasText: "fails-by-default" }).waitFor();
   await page.keyboard.press("Control+Shift+M");
   step("var files");
+
+  writeFileSync(path.join(folder, "outputs.tf"), 'output "workers" { value = terraform_data.worker[*].id }\n');
+  writeFileSync(path.join(folder, "workers.tf"), WORKERS);
+  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "workers.tf" }).dblclick();
+  await line("worker[*].input").waitFor();
+  await error.waitFor();
+  await line('"worker"').getByText("for_each").click();
+  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
+  await page.keyboard.press("Control+.");
+  await page.locator(".action-widget .monaco-list-row", { hasText: "to `terraform_data.worker`" }).click();
+  await page.locator(".notification-toast", { hasText: "moved" }).waitFor();
+  step("the message after updating references in a closed file");
 
   configure({ "files.defaultLanguage": "terraform" });
   const mode = page.locator("#status\\.editor\\.mode", { hasText: "Terraform" });
