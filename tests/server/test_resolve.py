@@ -48,7 +48,8 @@ def test_client_that_cannot_resolve_gets_the_edits_at_once(tmp_path):
 @pytest.mark.parametrize(
     ("text", "cursor", "is_offered"),
     [
-        (BLOCK + IDS, "resource", True),
+        (BLOCK + IDS + IPS, "resource", True),
+        (BLOCK + IDS, "resource", False),
         (BLOCK + IDS + IPS, "[*].id", True),
         (BLOCK + IDS, "[*].id", False),
         (BLOCK + IDS + AMBIGUOUS, "a.id", False),
