@@ -7,7 +7,8 @@ from splat_ls.fixes.fix import shortened
     ("new", "old", "shown"),
     [
         ("one(var.ids)", "var.ids", "one(var.ids)"),
-        ("one(var.private_subnet_ids)", "var.private_subnet_ids", "one(…ate_subnet_ids)"),
+        ("one(var.private_subnet_ids)", "var.private_subnet_ids", "one(…)"),
+        ("var.private_subnets[0].id", "var.private_subnets.id", "…ivate_subnets[0].id"),
         ("[for o in x : upper(o.name)]", "x", "[for o in x : upper…"),
     ],
 )

@@ -6,15 +6,15 @@ resource "terraform_data" "this" { for_each = [{ id = terraform_data.single.id, 
 resource "terraform_data" "this" {
   for_each = flatten([for t in var.teams : [for u in t.users : { key = "${t.name}/${u}", team = t.name, user = u }]])
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> manual: Use `{ for o in …for u in t.users : { key = "${t.name}/${u}", team = t.name, user = u }]]) : o.key => o }`
+#> manual: Use `{ for o in … : o.key => o }`
 }
 
 resource "terraform_data" "this" {
   for_each = flatten([for t in var.teams : [for u in t.users : { zones = t.zones, team = t.name, user = u }]])
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#> manual: Use `{ for o in …t.users : { zones = t.zones, team = t.name, user = u }]]) : "${o.team}/${o.user}" => o }`
-#> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.team => o }` (if it's unique)
-#> guess: Use `{ for o in …users : { zones = t.zones, team = t.name, user = u }]]) : o.user => o }` (if it's unique)
+#> manual: Use `{ for o in … : "${o.team}/${o.user}" => o }`
+#> guess: Use `{ for o in … : o.team => o }` (if it's unique)
+#> guess: Use `{ for o in … : o.user => o }` (if it's unique)
 }
 
 ### No keys will do
