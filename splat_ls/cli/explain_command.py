@@ -28,7 +28,7 @@ from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import exact_address, leading_address
 from splat_ls.splat.render import one_line
-from splat_ls.syntax.nodes import Traversal, Variable
+from splat_ls.syntax.nodes import Traversal, Variable, mentions
 from splat_ls.text.markup import visible
 from splat_ls.value.outline import Outline, enclosed, lay_out
 from splat_ls.value.shown import Detail, may_show
@@ -150,7 +150,10 @@ def _failure(context: Context) -> str:
 
 
 def _undeclared(snippet: Snippet) -> Iterator[str]:
-    """Yields a warning for each address that the module doesn't declare."""
+    """Yields a warning for each name that the module as a whole doesn't have."""
+    for name in ("count", "each", "self"):
+        if mentions(snippet.context.node, name):
+            yield f"Warning: `{name}` only has a value inside its block"
     if snippet.module.sources.index.may_declare_more:
         return
     addresses = set()
