@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from difflib import get_close_matches
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
@@ -49,9 +50,14 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         else:
             yield fix  # `members` may be something else than `member`, and `gid` than `uid`.
     elif site.iterator:
-        # The element's type is unknown. In `each.valuee` and `disk.size.value`, the author did try to write `value`.
+        # The element's type is unknown, so any name passes after `value`.
         fix = replace_node(context, f"{site.iterator}.value{steps}")
-        yield fix if ".value" in steps else proven(fix)
+        if get_close_matches(site.name, ["value"]):
+            yield guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
+        elif ".value" in steps:
+            yield fix  # In `disk.size.value`, the author did try to write `value`.
+        else:
+            yield proven(fix)
 
 
 def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:
@@ -74,7 +80,8 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     every = f"{code}[*]{steps}"
     element = site.failure.actual.each
     # In a `list(map(string))`, any name passes for a key, as the `keys` of `var.tags.keys` does.
-    proven_if_known = manual if element.type.kind is Kind.MAP and site.name not in (element.names or ()) else proven
+    may_lack_name = element.type.kind is Kind.MAP and site.name not in (element.names or ())
+    proven_if_known = manual if may_lack_name else proven
     if site.splat:
         if is_nested_block(context, collection):
             yield proven(replace_node(context, f"{code}[0]{steps}"))  # `x[*].root_block_device.volume_id`
@@ -126,9 +133,11 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     if site.splat is None:
         # The author of `toset(x[*].id)[0]` knows that there are several.
         is_converted = isinstance(definition(context.module, collection), Call)
-        has_several = is_converted and site.failure.actual.length != 1
-        if is_first and not has_several:
-            yield proven(replace_node(context, f"one({code}{for_all})"))
+        only = replace_node(context, f"one({code}{for_all})")
+        if is_first and site.failure.actual.length == 1:
+            yield proven(only)
+        elif is_first and not is_converted:
+            yield only  # It fails once a certificate has a second of its `domain_validation_options`.
         yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
     yield guess(replace_node(context, code + for_all), "all elements")
 

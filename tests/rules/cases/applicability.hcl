@@ -681,3 +681,32 @@ variable "labels" { type = list(map(string)) }
 locals { a = join(",", var.labels.keys) }
 #>                     ^^^^^^^^^^^^^^^ error missing-splat: `var.labels` is a list, so it has no `keys`
 #> manual: Use `var.labels[*].keys`
+
+### A name after an iterator may be a garbled `value`
+resource "other_thing" "this" {
+  dynamic "disk" {
+    for_each = var.any
+    content {
+      size = disk.slue.size
+#>           ^^^^^^^^^^^^^^ error unknown-attribute: `disk` only has `key` and `value`
+#> guess: Use `disk.value.slue.size` (if it's an attribute)
+      type = disk.settings.type
+#>           ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `disk` only has `key` and `value`
+#> unsafe: Use `disk.value.settings.type`
+    }
+  }
+}
+
+### A set may have several elements
+variable "disks" { type = set(object({ size = number })) }
+locals { a = var.disks[0].size }
+#>           ^^^^^^^^^^^^^^^^^ error missing-splat: `var.disks` is a set, so it has no `[0]`
+#> manual: Use `one(var.disks[*].size)`
+#> manual: Use `tolist(var.disks)[0].size`
+#> guess: Use `var.disks[*].size` (all elements)
+
+locals { a = toset([var.host])[0].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `toset([var.host])` is a set, so it has no `[0]`
+#> unsafe: Use `one(toset([var.host])[*].name)`
+#> manual: Use `tolist(toset([var.host]))[0].name`
+#> guess: Use `toset([var.host])[*].name` (all elements)

@@ -20,7 +20,7 @@ variable "route_tables" {
 }
 
 output "first" {
-  value = var.route_tables[0] # becomes one(var.route_tables)
+  value = var.route_tables[0] # advised one(var.route_tables)
 }
 
 ### The same in old spelling: an attribute that was a list has become a set
@@ -32,7 +32,7 @@ variable "gateway" {
 }
 
 output "path" {
-  value = var.gateway.paths.0 # becomes one(var.gateway.paths)
+  value = var.gateway.paths.0 # advised one(var.gateway.paths)
 }
 
 ### The same list, but now the attribute that only one element has
