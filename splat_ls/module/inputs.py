@@ -1,4 +1,8 @@
-"""Finds the variables that a value can depend on, by following references. Nothing is evaluated."""
+"""Finds the variables that a value can depend on, by following references. Nothing is evaluated.
+
+It has to reach each declaration that evaluation can read, except for the providers. Calls share their results by these
+variables, and keep them until one of those declarations is edited.
+"""
 
 from __future__ import annotations
 

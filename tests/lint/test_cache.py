@@ -289,19 +289,17 @@ resource "aws_instance" "this" { ami = var.ids }
 output "name" { value = upper(var.name) }
 """
 CALLER_AND_CALLED = {"main.tf": CALL, "m/main.tf": CALLED, "m/inner/main.tf": 'output "offset" { value = 0 }\n'}
+BREAKING_EDITS = [
+    ("main.tf", '["a", "b"]', "[]"),
+    ("m/main.tf", "default = 0", "default = 2"),
+    ("m/main.tf", "first = 0", "first = 2"),
+    ("m/main.tf", "count = 1", "count = 3"),
+    ("m/main.tf", "example/aws", "hashicorp/aws"),
+    ("m/inner/main.tf", "value = 0", "value = 2"),
+]
 
 
-@pytest.mark.parametrize(
-    ("name", "old", "new"),
-    [
-        ("main.tf", '["a", "b"]', "[]"),
-        ("m/main.tf", "default = 0", "default = 2"),
-        ("m/main.tf", "first = 0", "first = 2"),
-        ("m/main.tf", "count = 1", "count = 3"),
-        ("m/main.tf", "example/aws", "hashicorp/aws"),
-        ("m/inner/main.tf", "value = 0", "value = 2"),
-    ],
-)
+@pytest.mark.parametrize(("name", "old", "new"), BREAKING_EDITS)
 def test_an_edit_makes_a_call_fail_and_its_undo_repairs_it(name, old, new):
     workspace = workspace_of(CALLER_AND_CALLED)
     cache = FindingCache(RULES)
@@ -311,6 +309,19 @@ def test_an_edit_makes_a_call_fail_and_its_undo_repairs_it(name, old, new):
     assert "the module's" in finding.message
     replace_in(workspace, name, new, old)
     assert published(workspace, cache) == []
+
+
+def test_edits_around_a_call_leave_nothing_stale():
+    rng = random.Random(SEED)
+    workspace = workspace_of(CALLER_AND_CALLED)
+    cache = FindingCache(RULES)
+    for _ in range(40):
+        files = dict(CALLER_AND_CALLED)
+        for name, old, new in rng.sample(BREAKING_EDITS, k=rng.randint(0, 2)):
+            files[name] = files[name].replace(old, new)
+        for name, text in files.items():
+            workspace.change(ROOT + name, difference(workspace.tree(ROOT + name).text, text))
+        assert published(workspace, cache) == published(workspace_of(files), FindingCache(RULES)), files
 
 
 @pytest.mark.parametrize(("name", "old", "new"), [("main.tf", '"web"', '"db"'), ("m/main.tf", "upper(", "lower(")])
