@@ -81,6 +81,8 @@ def _equivalent_splat(context: Context, loop: For) -> str | None:
     splat = parse_expression(code)
     if splat and context.value(splat).error:
         return None  # Unlike its loop, `hosts[*].disk[*].size` fails if only some disks are null.
+    if splat and context.by_default.value(splat).error and context.by_default.value(loop.source).is_map:
+        return None  # `var.subnets` has no type, but its default is a map.
     return code
 
 
