@@ -102,7 +102,7 @@ variable "queues" {
         for literal, type_ in _object_literals(attribute.root, variable.typed.type, seen=set()):
             for item, name, meant in _ignored_keys(literal, type_):
                 if literal.attribute.identity == attribute.identity:
-                    yield _in_argument(literal, item, name, meant)
+                    yield _in_argument(literal, type_, item, name, meant)
                 elif meant:
                     typos[name] = meant
         for name, meant in typos.items():
@@ -110,12 +110,12 @@ variable "queues" {
             yield Violation(attribute.root, message, span=attribute.root.short_span)
 
 
-def _in_argument(literal: Context, item: ObjectItem, name: str, meant: str | None) -> Violation:
+def _in_argument(literal: Context, type_: Type, item: ObjectItem, name: str, meant: str | None) -> Violation:
     message = f"The type of {as_code(literal.placed.attribute.name)} has no {as_code(name)} here, so it's ignored"
     span = literal.span(item.key)
     rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
     # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
-    cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name))
+    cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *(type_.attributes or ())))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 

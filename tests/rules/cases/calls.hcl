@@ -637,6 +637,15 @@ module "child" {
 #- child/main.tf
 variable "env" { type = list(object({ name = string, value = optional(string) })) }
 
+module "child" {
+  source = "./child"
+  pool   = { extra = 1, disk = { extra = 2 } }
+#>           ^^^^^ warning ignored-attribute: The type of `pool` has no `extra` here, so it's ignored
+#>                               ^^^^^ warning ignored-attribute: The type of `pool` has no `extra` here, so it's ignored
+}
+#- child/main.tf
+variable "pool" { type = object({ disk = object({ size = optional(number) }) }) }
+
 ### A wrong type that no argument is sure to repair
 module "child" { source = "./child" }
 #>                        ^^^^^^^^^ warning type-mismatch: With the default of `env`, the module's `output.names` fails: the elements have no `name`
