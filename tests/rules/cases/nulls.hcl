@@ -84,3 +84,8 @@ resource "aws_instance" "this" {
 
 locals { hubs = var.on ? toset(["a"]) : null }
 resource "terraform_data" "hub" { for_each = local.hubs == null ? [] : local.hubs }
+
+locals { hubs = var.on ? toset(["a"]) : null }
+resource "terraform_data" "hub" { for_each = local.hubs }
+#>                                           ^^^^^^^^^^ warning type-mismatch: `for_each` doesn't take null, but `local.hubs` can be
+resource "terraform_data" "spoke" { for_each = local.hubs }
