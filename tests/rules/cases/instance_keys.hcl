@@ -577,3 +577,22 @@ locals { a = [for position in [0, 3] : terraform_data.three[position].id] }
 
 locals { a = terraform_data.sorted[var.names].id }
 #>                                 ^^^^^^^^^ error type-mismatch: The index must be a string, not a list
+
+### A computed key of a single resource may name an attribute, and `try` catches it if it doesn't
+locals { a = [for field in ["id", "input"] : terraform_data.single[field]] }
+
+resource "aws_vpc" "main" {}
+locals { a = aws_vpc.main[var.name].Owner }
+
+locals { a = terraform_data.single[var.name].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> unsafe: Use `terraform_data.single.id`
+
+locals { a = try(terraform_data.single[var.size].id, "none") }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index (the fallback always wins)
+#> update: Use `terraform_data.single.id`
+
+### The `count` attribute of Terraform 0.11
+locals { a = terraform_data.maybe.count }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> manual: Use `length(terraform_data.maybe)`
