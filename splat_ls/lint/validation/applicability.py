@@ -25,6 +25,6 @@ def judged(fix: Fix, trial: Trial) -> Fix:
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after):
         return replace(fix, applicability=Applicability.MANUAL)
-    if changes_keys or may_change_outcome(before) or guesses_shape(before, after):
+    if changes_keys or may_change_outcome(before, after) or guesses_shape(before, after):
         return replace(fix, applicability=Applicability.UPDATE)
     return fix

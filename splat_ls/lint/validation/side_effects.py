@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from splat_ls.diagnose.default_errors import missing_instance
-from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_switch
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers, readers_in_child
 from splat_ls.semantic.references import block_reference, whole_block
+from splat_ls.semantic.splats import plain_splat
+from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,
@@ -20,7 +24,6 @@ from splat_ls.syntax.nodes import (
     Expression,
     For,
     ObjectItem,
-    TemplateIf,
     Traversal,
     Tuple,
     children,
@@ -37,7 +40,7 @@ def has_side_effects(before: Context, after: Context) -> bool:
         or (changes_shape(before, after) and _has_unchecked_reader(before))
         or _passes_nothing_to_resource(before, after)
         or _reorders(before, after)
-        or _changes_working_reader(before, after)
+        or _changes_length_or_positions(before, after)
     )
 
 
@@ -60,32 +63,36 @@ def _decides_instances(context: Context) -> bool:
     return False
 
 
-def may_change_outcome(before: Context) -> bool:
-    """Returns whether a node works today, but gives a fallback or goes into a condition.
+def may_change_outcome(before: Context, after: Context) -> bool:
+    """Returns whether a fix changes a value that some code gets today, without failing.
 
-    Nobody can follow a value everywhere. Whatever is deployed may rely on the `true` of `try(host.enabeld, true)`.
+    Nobody can follow a value everywhere. Whatever is deployed may rely on the `true` of `try(host.enabeld, true)`, or
+    on the 1 of `length(var.sites[*])`.
     """
     if _is_refused(before):
         return False
     if before.enclosing_try:
         return True
-    if not _works_today(before):
+    if not _removes_level(before, after):
         return False
-    return _reaches_test(before)
+    # With `for_each = [var.names]`, it's the readers of the iterator that fail.
+    return not all(use.is_for_each or _fails(use) for use in final_uses(before))
 
 
-def _reaches_test(context: Context) -> bool:
-    """Returns whether a value decides between results, in its own module or in another."""
-    for use in final_uses(context, passes_on=lambda use: not _is_tested(use)):
-        if _is_tested(use):
-            return True
-        if use.consumer is not None:
-            continue
-        if any(map(_reaches_test, readers_in_child(use.attribute))):
-            return True  # `public = contains(var.map[*], "x")`
-        is_output = use.placed.blocks[-1].type == "output"
-        if is_output and use.value().type.kind in (Kind.BOOL, Kind.NUMBER) and _works_today(use):
-            return True  # A caller's `count` may read `length([x[*].id])`.
+def _removes_level(before: Context, after: Context) -> bool:
+    """Returns whether a fix takes a level of lists from a node that works. Other fixes repair one that fails."""
+    if isinstance(before.node, Tuple):
+        return True  # `[x[*].id]`
+    splat = plain_splat(before)
+    if splat and splat.role is Role.MAP:
+        return not splat.each_code  # `var.sites[*]`
+    return _flattens(before, after)
+
+
+def _flattens(before: Context, after: Context) -> bool:
+    match after.node:
+        case Call(name="flatten" | "one") | Call(expand=True):
+            return before.value().is_sequence
     return False
 
 
@@ -100,18 +107,18 @@ def _is_refused(context: Context) -> bool:
 
 
 def _works_today(context: Context) -> bool:
-    """Returns whether a node's attribute may be deployed. A caller can replace a default that fails elsewhere in it."""
-    by_default = error_sites(context.attribute.by_default)
-    involved = [site for site in by_default if site.context.span().touches(context.span())]
-    sites = (*error_sites(context.attribute), *involved)
-    return all(site.failure.guard.is_caught or site.failure.kind is FailureKind.UNLISTED for site in sites)
+    """Returns whether a node may be deployed: it doesn't fail, and nothing else in its attribute is sure to."""
+    attribute = context.attribute
+    if any(site.failure.is_certain for site in error_sites(attribute)):
+        return False
+    return not any(site.context.span().touches(context.span()) for site in _uncaught_failures(attribute))
 
 
-def _is_tested(use: Context) -> bool:
-    """Returns whether a use decides between results: it's a condition, or in `try` or `can`."""
-    if use.enclosing_try:
-        return True  # `try(join(",", local.users), "none")`, where the fix flattens the local.
-    return isinstance(use.consumer, Conditional | For | TemplateIf) and use.consumer.condition is use.outer.node
+def _uncaught_failures(attribute: AttributeContext) -> Iterator[ErrorSite]:
+    """Yields the failures that stop a plan if they're reached, also those of the defaults."""
+    for site in (*error_sites(attribute), *error_sites(attribute.by_default)):
+        if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED:
+            yield site
 
 
 def _may_become_key(use: Context) -> bool:
@@ -249,26 +256,19 @@ def _reorders(before: Context, after: Context) -> bool:
     return False
 
 
-def _changes_working_reader(before: Context, after: Context) -> bool:
-    """Returns whether a fix takes a level of lists from a local that other code reads without failing."""
-    match after.node:
-        case Call(name="flatten" | "one") | Call(expand=True) if before.value().is_sequence:
-            pass
-        case _:
-            return False
+def _changes_length_or_positions(before: Context, after: Context) -> bool:
+    """Returns whether a fix flattens a local whose readers count its elements, or pick one."""
+    if not _flattens(before, after):
+        return False
     uses = [use for use in final_uses(before) if use.attribute.identity != before.attribute.identity]
-    for use in uses:
-        if use.consuming_function == "length":
-            return True  # It counts the teams in `local.users`, not the users, even next to a failure.
-        if use.placed.attribute.name == "for_each":
-            continue  # It's the readers of `each.value` that fail.
-        if not _fails(use):
-            return True  # `[for users in local.users : length(users)]`
+    if any(use.consuming_function == "length" for use in uses):
+        return True  # It counts the teams in `local.users`, not the users, even next to a failure.
     return bool(uses) and is_used_by_position(before)
 
 
 def _fails(use: Context) -> bool:
     """Returns whether a use fails, or something in its consumer does, if only with the defaults."""
     whole = use.parent if use.consumer else use
-    sites = (*error_sites(use.attribute), *error_sites(use.attribute.by_default))
-    return any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
+    return any(
+        whole.contains(site.context) or site.context.contains(whole) for site in _uncaught_failures(use.attribute)
+    )

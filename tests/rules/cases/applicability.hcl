@@ -128,7 +128,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 locals {
   ids   = terraform_data.sorted[*]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.sorted)`
+#> update: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
   count = length(local.ids)
 }
@@ -242,7 +242,7 @@ locals {
   users = [for team in var.teams : team.users]
   text  = join(",", local.users)
 #>                  ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
+#> update: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(local.users)`
   sizes = [for users in local.users : length(users)]
 }
@@ -325,7 +325,7 @@ locals {
   users = [for team in var.teams : team.users]
   both  = { a = join(",", local.users), b = [for users in local.users : length(users)] }
 #>                        ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
-#> manual: Use `flatten([for team in var.teams : team.users])` in `local.users`
+#> update: Use `flatten([for team in var.teams : team.users])` in `local.users`
 #> unsafe: Use `flatten(local.users)`
 }
 
@@ -333,7 +333,7 @@ locals {
   id    = terraform_data.maybe[*].id
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
+#> update: Use `one(terraform_data.maybe[*].id)` in `local.id`
 #> manual: Use `[for o in local.id : upper(o)]` for the whole call
 }
 resource "terraform_data" "this" { input = local.id }
@@ -710,3 +710,26 @@ locals { a = toset([var.host])[0].name }
 #> unsafe: Use `one(toset([var.host])[*].name)`
 #> manual: Use `tolist(toset([var.host]))[0].name`
 #> guess: Use `toset([var.host])[*].name` (all elements)
+
+### A number or bool that works today may decide keys, however it gets there
+resource "terraform_data" "size" { input = length(terraform_data.site[*]) }
+#>                                                ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> update: Use `values(terraform_data.site)`
+#> update: Use `[for o in terraform_data.site : o]`
+
+output "name" { value = "n${length([terraform_data.three[*].id])}" }
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `terraform_data.three[*].id` (without the brackets)
+
+locals { a = [for size in [length(terraform_data.site[*])] : size == 1 ? "one" : "more"] }
+#>                                ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> update: Use `values(terraform_data.site)`
+#> update: Use `[for o in terraform_data.site : o]`
+
+### Another mistake in the attribute may never be reached
+locals { settings = { keys = [terraform_data.three[*].id], names = [for host in var.hosts : host.nmae] } }
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `terraform_data.three[*].id` (may change the keys)
+#>                                                                                          ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
+#> unsafe: Use `host.name`
+resource "terraform_data" "this" { count = length(local.settings.keys) }

@@ -26,7 +26,7 @@ resource "aws_instance" "this" { security_groups = [terraform_data.site.*.id[0]]
 locals {
   nested = [terraform_data.three[*].id]
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+#> update: Use `terraform_data.three[*].id` (without the brackets)
   count  = length(local.nested)
 }
 

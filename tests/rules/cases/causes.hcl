@@ -24,7 +24,7 @@ locals {
 
 locals { a = contains(terraform_data.site[*], "a") }
 #>                    ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 
 locals {
   ids = [for o in terraform_data.single : o.id]

@@ -131,7 +131,7 @@ locals { a = element([for id in terraform_data.site[*].id : upper(id)], 0) }
 
 locals { a = toset((terraform_data.site[*])[*].id) }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 ### The order is lost on the way, so no fix has to keep it

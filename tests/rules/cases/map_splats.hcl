@@ -5,12 +5,12 @@ locals { a = one(terraform_data.site[*])["eu"] }
 ### A bare splat wraps the map by mistake
 locals { a = [for all in terraform_data.site[*] : [for tags in [var.tags] : keys(tags)]] }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 locals { a = [[for all in terraform_data.site[*] : all.id], [for all in [var.tags] : keys(all)]] }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.site)`
+#> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
 
 resource "terraform_data" "this" { for_each = var.tags[*] }
@@ -122,7 +122,7 @@ resource "aws_instance" "this" {
 ### `element` picks an instance, unless its index is 0
 locals { a = element(terraform_data.sorted[*], 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(terraform_data.sorted)`
+#> update: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
 
 ### An index takes the map out of the list again

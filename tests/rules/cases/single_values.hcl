@@ -59,7 +59,7 @@ locals { a = try(element(var.names, terraform_data.single[*].input), "") }
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `element` takes a number, not a list (the fallback always wins)
 #> manual: Use `terraform_data.single.input`
-#> unsafe: Use `one(terraform_data.single[*].input)`
+#> update: Use `one(terraform_data.single[*].input)`
 #> guess: Use `[for o in terraform_data.single[*].input : element(var.names, o)]` (for each element)
 
 ### A block with `enabled` is no list, but it can be an element
