@@ -136,7 +136,7 @@ def _failures(child: Module, called: Module, evidence: Evidence, budget: int) ->
 
 
 def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> Iterator[AttributeContext]:
-    """Skips the blocks that are switched off, with all blocks in them. In a large module, that's most of them."""
+    """Yields the attributes outside of blocks that are switched off. In a large module, most blocks are."""
     unreached: set[Block] = set()
     for blocks, attributes in _attributes_by_instances(child).items():
         if not unreached.isdisjoint(blocks):

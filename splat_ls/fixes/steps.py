@@ -137,7 +137,7 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if is_first and site.failure.actual.length == 1:
             yield proven(only)
         elif is_first and not is_converted:
-            yield only  # It fails once a certificate has a second of its `domain_validation_options`.
+            yield only  # It fails for `domain_validation_options` once the certificate has a second name.
         yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
     yield guess(replace_node(context, code + for_all), "all elements")
 

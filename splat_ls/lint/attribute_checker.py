@@ -47,7 +47,7 @@ class Fixes(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Query:
+class Wanted:
     """Which findings of an attribute are wanted, and how far their fixes are validated."""
 
     fixes: Fixes = Fixes.ALL
@@ -56,9 +56,9 @@ class Query:
     depth: Depth = Depth.FULL
 
 
-EVERYTHING: Final = Query()
-WITHOUT_FIXES: Final = Query(Fixes.NONE)
-FOR_MESSAGES: Final = Query(Fixes.AT_USES, depth=Depth.ADVICE)
+EVERYTHING: Final = Wanted()
+WITHOUT_FIXES: Final = Wanted(Fixes.NONE)
+FOR_MESSAGES: Final = Wanted(Fixes.AT_USES, depth=Depth.ADVICE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +75,7 @@ class Unchecked:
 
 
 def check_guarded(
-    placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, query: Query = EVERYTHING
+    placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, wanted: Wanted = EVERYTHING
 ) -> tuple[list[Finding], Unchecked | None]:
     """Returns the findings of an attribute, and the reason if it couldn't be checked in full. Never raises."""
     try:
@@ -84,10 +84,10 @@ def check_guarded(
         if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:  # The engines still parse it.
             return [], None
         attribute = AttributeContext.of(module, placed)
-        if query == FOR_MESSAGES:
+        if wanted == FOR_MESSAGES:
             findings = advised_findings(attribute, rules, settings)
         else:
-            findings = check_attribute(attribute, rules, settings, query)
+            findings = check_attribute(attribute, rules, settings, wanted)
         if attribute.inference.is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
@@ -105,7 +105,7 @@ def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], setting
 
     Only failing attributes are cached. The others are quick to check, and each entry slows down each keystroke.
     """
-    check = partial(check_attribute, rules=rules, settings=settings, query=FOR_MESSAGES)
+    check = partial(check_attribute, rules=rules, settings=settings, wanted=FOR_MESSAGES)
     if not attribute.inference.failures or attribute.owner is None:  # The module doesn't see the edits of a test file.
         return check(attribute)
 
@@ -117,22 +117,22 @@ def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], setting
 
 
 def check_attribute(
-    attribute: AttributeContext, rules: Sequence[Rule], settings: Settings, query: Query = EVERYTHING
+    attribute: AttributeContext, rules: Sequence[Rule], settings: Settings, wanted: Wanted = EVERYTHING
 ) -> list[Finding]:
     """Returns the findings of an attribute, with the fixes that work. Offsets count from the start of its section."""
     off = {rule.code for rule in rules if settings.rules.get(rule.code, rule.severity) is Severity.OFF}
     found = violations(attribute, rules, off)
-    if query.within:
-        found = [reported for reported in found if _span(reported.violation).touches(query.within)]
+    if wanted.within:
+        found = [reported for reported in found if _span(reported.violation).touches(wanted.within)]
     # The finding in a called module is off, and no other rule stands in for it.
     found = [reported for reported in found if reported.shape_code not in off - settings.unselected]
     general = [reported for reported in found if not reported.is_of_written_value]
-    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, query.fixes)), rules, query.depth)
+    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, wanted.fixes)), rules, wanted.depth)
     findings = [_finding(reported, own, settings) for reported, own in zip(general, valid, strict=True)]
     if written := [reported for reported in found if reported.is_of_written_value]:
         with_values = written[0].violation.context.attribute
         # These are always validated in full, because `advice_only` may drop the first.
-        valid = valid_fixes(with_values, list(_with_wanted_fixes(written, query.fixes)), rules)
+        valid = valid_fixes(with_values, list(_with_wanted_fixes(written, wanted.fixes)), rules)
         for reported, own in zip(written, valid, strict=True):
             findings.append(_finding(reported, list(advice_only(own, attribute)), settings))
     # A finding of a rule that's on can still be off under a former code.

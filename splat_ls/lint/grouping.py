@@ -61,9 +61,9 @@ def _rank(use: Placed) -> tuple[bool, ...]:
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
     """Returns a fix that also makes the edits of others. It's only applied unseen if it repairs all uses that way."""
     whole = replace(fix, edits=compatible([fix, *others]))
-    repaired = [use for use in (fix, *others) if use and use.edits[0] in whole.edits]
-    if len(repaired) > 1:
-        remarks = filter(None, (fix.remark, f"fixes {len(repaired)} uses"))
+    included = [part for part in (fix, *others) if part and part.edits[0] in whole.edits]
+    if len(included) > 1:
+        remarks = filter(None, (fix.remark, f"fixes {len(included)} uses"))
         whole = replace(whole, remark=", ".join(remarks))
     are_alike = all(other and other.applicability is fix.applicability for other in others)
     if fix.applicability.is_automatic and not are_alike:

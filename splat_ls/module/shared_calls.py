@@ -15,7 +15,7 @@ T = TypeVar("T")
 
 _FIELDS: Final = [field.name for field in fields(Value)]
 _MAX_KEPT: Final = 20_000
-"""With more results and values, the next version starts empty. Each key that's typed in an argument adds some."""
+"""With more results and values, the next version starts empty. Each keystroke in an argument adds some."""
 
 
 class SharedCalls:

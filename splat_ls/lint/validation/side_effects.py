@@ -269,6 +269,5 @@ def _changes_length_or_positions(before: Context, after: Context) -> bool:
 def _fails(use: Context) -> bool:
     """Returns whether a use fails, or something in its consumer does, if only with the defaults."""
     whole = use.parent if use.consumer else use
-    return any(
-        whole.contains(site.context) or site.context.contains(whole) for site in _uncaught_failures(use.attribute)
-    )
+    sites = _uncaught_failures(use.attribute)
+    return any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
