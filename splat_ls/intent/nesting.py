@@ -31,6 +31,8 @@ def _takes_lists(use: Context) -> bool:
     node = use.unwrapped.node
     if isinstance(node, Traversal) and not exact_address(node):
         return True  # `local.nested[0]`
+    if use.is_dynamic_for_each:
+        return True  # `var.on ? [x[*].id] : []` makes one block or none.
     match use.consumer:
         case Call(name=name, expand=expand):
             is_unknown_function = signature(name) is None

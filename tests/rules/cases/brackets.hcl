@@ -121,3 +121,25 @@ output "a" {
 #> unsafe: Use `var.names` in `local.nested` (without the brackets)
 #> manual: Use `flatten(local.nested)`
 }
+
+### An optional block gets all elements at once
+resource "other_thing" "this" {
+  dynamic "network" {
+    for_each = var.on ? [var.hosts[*].name] : []
+    content { names = network.value }
+  }
+  dynamic "environment" {
+    for_each = var.on ? var.tags[*] : []
+    content { variables = environment.value }
+  }
+}
+
+resource "other_thing" "this" {
+  dynamic "user" {
+    for_each = var.on ? [var.hosts[*].name] : []
+    content { name = upper(user.value) }
+#>                         ^^^^^^^^^^ warning bracketed-splat: The brackets in `for_each` create a list of lists
+#> unsafe: Use `var.hosts[*].name` in `for_each` (without the brackets)
+#> manual: Use `[for o in user.value : upper(o)]` for the whole call
+  }
+}
