@@ -581,8 +581,16 @@ locals { a = terraform_data.sorted[var.names].id }
 ### A computed key of a single resource may name an attribute, and `try` catches it if it doesn't
 locals { a = [for field in ["id", "input"] : terraform_data.single[field]] }
 
+variable "field" { default = "tags" }
 resource "aws_vpc" "main" {}
-locals { a = aws_vpc.main[var.name].Owner }
+locals { a = [aws_vpc.main[var.field].Owner, aws_vpc.main[var.name]] }
+
+resource "other_thing" "main" {}
+locals { a = [for key in var.names : [other_thing.main[key].name, other_thing.main[key]]] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `other_thing.main` is a single resource, so it takes no index
+#> unsafe: Use `other_thing.main.name`
+#>                                                                ^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `other_thing.main` is a single resource, so it takes no index
+#> unsafe: Use `other_thing.main`
 
 locals { a = terraform_data.single[var.name].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
@@ -596,3 +604,15 @@ locals { a = try(terraform_data.single[var.size].id, "none") }
 locals { a = terraform_data.maybe.count }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> manual: Use `length(terraform_data.maybe)`
+
+module "child" {
+  source = "./child"
+  count  = 1
+}
+locals { a = module.child.count }
+#>           ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` uses `count`, so it needs an index
+#> unsafe: Use `module.child[0].count`
+#> unsafe: Use `one(module.child[*].count)`
+#> unsafe: Use `module.child[*].count`
+#- child/main.tf
+output "count" { value = 3 }
