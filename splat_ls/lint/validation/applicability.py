@@ -16,7 +16,7 @@ def judged(fix: Fix, trial: Trial) -> Fix:
     """Returns a valid fix with the applicability that its place allows. That's never more than its kind has."""
     before = trial.before
     after = trial.after
-    changes_keys = may_change_keys(before)
+    changes_keys = may_change_keys(before, after)
     if changes_keys:
         # In a `count`, a remark that tells two readings apart says more.
         remark = fix.remark if repetition_of(before.placed) is Repetition.COUNT else ""

@@ -11,11 +11,19 @@ from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_switch
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
+from splat_ls.module.module import Module
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, is_opaque, readers, readers_in_child
+from splat_ls.semantic.readers import (
+    final_uses,
+    is_kept_by_consumer,
+    is_opaque,
+    iterator_uses,
+    readers,
+    readers_in_child,
+)
 from splat_ls.semantic.references import block_reference, whole_block
-from splat_ls.semantic.splats import plain_splat
+from splat_ls.semantic.splats import splats
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,
@@ -44,23 +52,25 @@ def has_side_effects(before: Context, after: Context) -> bool:
     )
 
 
-def may_change_keys(before: Context) -> bool:
+def may_change_keys(before: Context, after: Context) -> bool:
     """Returns whether a node decides the instances of a block that works today, so that they may exist."""
-    return _works_today(before) and _decides_instances(before)
+    if _is_repaired(before.attribute, after.module):
+        return False
+    return any(not _is_repaired(use.attribute, after.module) for use in _deciding_uses(before))
 
 
-def _decides_instances(context: Context) -> bool:
+def _deciding_uses(context: Context) -> Iterator[Context]:
+    """Yields the uses of a value that decide instances: a `count`, a `for_each`, or an argument that leads to one."""
     for use in final_uses(context, passes_on=_may_become_key):
-        if use.consumer is None and any(map(_decides_instances, readers_in_child(use.attribute))):
-            return True  # `ids = [x[*].id]`, where the called module has `count = length(var.ids)`.
         repetition = repetition_of(use.placed)
         if repetition in (Repetition.COUNT, Repetition.ENABLED):
-            return True  # `count = length([x[*].id])` is 1.
-        if repetition is not Repetition.FOR_EACH or not use.is_for_each:
-            continue
-        if _has_keys(use) or context.enclosing_try:  # `toset(try(var.sites[*].name, []))` works with the fallback.
-            return True
-    return False
+            yield use  # `count = length([x[*].id])` is 1.
+        elif repetition is Repetition.FOR_EACH:
+            # `toset(try(var.sites[*].name, []))` works with the fallback.
+            if use.is_for_each and (_has_keys(use) or context.enclosing_try):
+                yield use
+        elif use.consumer is None and any(any(_deciding_uses(reader)) for reader in readers_in_child(use.attribute)):
+            yield use  # `ids = [x[*].id]`, where the called module has `count = length(var.ids)`.
 
 
 def may_change_outcome(before: Context, after: Context) -> bool:
@@ -73,19 +83,43 @@ def may_change_outcome(before: Context, after: Context) -> bool:
         return False
     if before.enclosing_try:
         return True
-    if not _removes_level(before, after):
-        return False
-    # With `for_each = [var.names]`, it's the readers of the iterator that fail.
-    return not all(use.is_for_each or _fails(use) for use in final_uses(before))
+    if not _removes_nesting(before, after):
+        return False  # All other kinds of fix replace a node that fails, or keep its value.
+    return not all(_needs_fix(use, after.module) for use in final_uses(before))
 
 
-def _removes_level(before: Context, after: Context) -> bool:
-    """Returns whether a fix takes a level of lists from a node that works. Other fixes repair one that fails."""
+def _needs_fix(use: Context, fixed: Module) -> bool:
+    """Returns whether a use fails today because of its value."""
+    root = use.attribute.root
+    if repetition_of(use.placed) is Repetition.FOR_EACH and not _has_keys(root):
+        return True  # `for_each = toset([x[*].name])`
+    if use.is_for_each:  # It's the readers of the iterator that fail.
+        return any(_is_repaired(reader.attribute, fixed) for reader in iterator_uses(use))
+    whole = use.parent if use.consumer else use
+    sites = _uncaught_failures(use.attribute)
+    is_involved = any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
+    return is_involved and _is_repaired(use.attribute, fixed)
+
+
+def _is_repaired(attribute: AttributeContext, fixed: Module) -> bool:
+    """Returns whether an attribute has fewer failures in the module with the fix."""
+    with_fix = AttributeContext(fixed, fixed.current(attribute.placed))
+    return len(_uncaught_failures(with_fix)) < len(_uncaught_failures(attribute))
+
+
+def _uncaught_failures(attribute: AttributeContext) -> list[ErrorSite]:
+    """Returns the failures that stop a plan if they're reached, also those of the defaults."""
+    sites = (*error_sites(attribute), *error_sites(attribute.by_default))
+    return [
+        site for site in sites if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED
+    ]
+
+
+def _removes_nesting(before: Context, after: Context) -> bool:
     if isinstance(before.node, Tuple):
         return True  # `[x[*].id]`
-    splat = plain_splat(before)
-    if splat and splat.role is Role.MAP:
-        return not splat.each_code  # `var.sites[*]`
+    if any(splat.role is Role.MAP and not splat.each_code for splat in splats(before)):
+        return True  # `var.sites[*]`
     return _flattens(before, after)
 
 
@@ -104,21 +138,6 @@ def _is_refused(context: Context) -> bool:
     has_key = not isinstance(reference.key, AttributeStep)
     takes_key = reference.block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
     return has_key != takes_key
-
-
-def _works_today(context: Context) -> bool:
-    """Returns whether a node may be deployed: it doesn't fail, and nothing else in its attribute is sure to."""
-    attribute = context.attribute
-    if any(site.failure.is_certain for site in error_sites(attribute)):
-        return False
-    return not any(site.context.span().touches(context.span()) for site in _uncaught_failures(attribute))
-
-
-def _uncaught_failures(attribute: AttributeContext) -> Iterator[ErrorSite]:
-    """Yields the failures that stop a plan if they're reached, also those of the defaults."""
-    for site in (*error_sites(attribute), *error_sites(attribute.by_default)):
-        if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED:
-            yield site
 
 
 def _may_become_key(use: Context) -> bool:
@@ -262,12 +281,5 @@ def _changes_length_or_positions(before: Context, after: Context) -> bool:
         return False
     uses = [use for use in final_uses(before) if use.attribute.identity != before.attribute.identity]
     if any(use.consuming_function == "length" for use in uses):
-        return True  # It counts the teams in `local.users`, not the users, even next to a failure.
+        return True  # It counts the teams in `local.users`, not the users, even if another use fails.
     return bool(uses) and is_used_by_position(before)
-
-
-def _fails(use: Context) -> bool:
-    """Returns whether a use fails, or something in its consumer does, if only with the defaults."""
-    whole = use.parent if use.consumer else use
-    sites = _uncaught_failures(use.attribute)
-    return any(whole.contains(site.context) or site.context.contains(whole) for site in sites)

@@ -733,3 +733,33 @@ locals { settings = { keys = [terraform_data.three[*].id], names = [for host in 
 #>                                                                                          ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
 #> unsafe: Use `host.name`
 resource "terraform_data" "this" { count = length(local.settings.keys) }
+
+### Nested lists that fail in `for_each` give no instances
+resource "terraform_data" "this" { for_each = { for nic in var.hosts[*].nics : nic.ip => nic } }
+#>                                                                             ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
+#> unsafe: Use `flatten(var.hosts[*].nics)` instead of `var.hosts[*].nics`
+
+locals { nics = [for host in var.hosts : [for nic in host.nics : { ip = nic.ip }]] }
+resource "terraform_data" "this" { for_each = { for nic in local.nics : nic.ip => nic } }
+#>                                                                      ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
+#> unsafe: Use `flatten([for host in var.hosts : [for nic in host.nics : { ip = nic.ip }]])` in `local.nics`
+#> manual: Use `flatten(local.nics)` instead of `local.nics`
+
+resource "terraform_data" "this" { for_each = toset([var.hosts[*].name]) }
+#>                                                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+
+### The readers of `each.value` work today
+resource "terraform_data" "this" {
+  for_each = { a = [terraform_data.three[*].id] }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `terraform_data.three[*].id` (without the brackets)
+  input    = try(join(",", each.value), "none")
+}
+
+### A typo in another argument doesn't make a use fail
+locals { a = contains([var.hosts[*].name], var.on ? "a" : var.host.nmae) }
+#>                    ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `var.hosts[*].name` (without the brackets)
+#>                                                        ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae`
+#> unsafe: Use `var.host.name`

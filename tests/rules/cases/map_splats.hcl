@@ -25,7 +25,7 @@ locals { for_each = terraform_data.site[*] }
 
 locals { a = length(var.tags.*[0]) }
 #>                  ^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
-#> unsafe: Use `values(var.tags)[0]`
+#> update: Use `values(var.tags)[0]`
 #> update: Use `[for o in var.tags : o][0]`
 
 locals { a = [for name in var.names : var.tags[*]] }
