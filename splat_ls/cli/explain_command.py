@@ -28,7 +28,7 @@ from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import exact_address, leading_address
 from splat_ls.splat.render import one_line
-from splat_ls.syntax.nodes import Traversal, Variable, mentions
+from splat_ls.syntax.nodes import Traversal, Variable
 from splat_ls.text.markup import visible
 from splat_ls.value.outline import Outline, enclosed, lay_out
 from splat_ls.value.shown import Detail, may_show
@@ -46,7 +46,7 @@ _AFTER_APPLY: Final = {
     Tristate.NO: "partly unknown until apply",
 }
 
-_NOT_DECLARED: Final = frozenset({"count", "each", "path", "self", "terraform"})
+_NOT_DECLARED: Final = frozenset({"path", "terraform"})
 """The roots of references that need no declaration."""
 
 
@@ -150,12 +150,7 @@ def _failure(context: Context) -> str:
 
 
 def _undeclared(snippet: Snippet) -> Iterator[str]:
-    """Yields a warning for each name that the module as a whole doesn't have."""
-    for name in ("count", "each", "self"):
-        if mentions(snippet.context.node, name):
-            yield f"Warning: `{name}` only has a value inside its block"
-    if snippet.module.sources.index.may_declare_more:
-        return
+    """Yields a warning for each name that isn't defined at the level of the module."""
     addresses = set()
     for node, context in snippet.context.attribute.nodes(Traversal):
         root = node.source
@@ -165,7 +160,9 @@ def _undeclared(snippet: Snippet) -> Iterator[str]:
             addresses.add(address)
     folder = shown_path(os.path.dirname(snippet.path))
     for address in sorted(addresses):
-        if not snippet.module.declaration(address):
+        if address.startswith(("count.", "each.", "self.")):
+            yield f"Warning: `{address}` only has a value inside its block"
+        elif not snippet.module.declaration(address) and not snippet.module.sources.index.may_declare_more:
             yield f"Warning: `{address}` isn't declared in {'this folder' if folder == '.' else folder}"
 
 
