@@ -52,10 +52,11 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     elif site.iterator:
         # The element's type is unknown, so any name passes after `value`.
         fix = replace_node(context, f"{site.iterator}.value{steps}")
-        if get_close_matches(site.name, ["value"]):
-            yield guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
-        elif ".value" in steps:
-            yield fix  # In `disk.size.value`, the author did try to write `value`.
+        resembles_value = bool(get_close_matches(site.name, ["value"]))
+        if resembles_value and at + 1 < len(node.steps):
+            yield guess(fix, "if it's an attribute")  # `disk.slue.size` is probably a garbled `disk.value.size`.
+        elif resembles_value or ".value" in steps:
+            yield fix  # In `disk.val` and `disk.size.value`, the author may have tried to write `value`.
         else:
             yield proven(fix)
 
