@@ -115,7 +115,8 @@ def _in_argument(literal: Context, type_: Type, item: ObjectItem, name: str, mea
     span = literal.span(item.key)
     rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
     # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
-    cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *(type_.attributes or ())))
+    declared = type_.attributes or {}  # These tell the object types in one variable apart.
+    cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 
