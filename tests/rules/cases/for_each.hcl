@@ -283,3 +283,11 @@ resource "terraform_data" "this" {
     }
   }
 }
+
+### The result that's a set fails with the defaults
+variable "role" {
+  type    = object({ arns = optional(list(string)) })
+  default = null
+}
+resource "terraform_data" "this" { for_each = var.role.arns != null ? toset(var.role.arns) : [] }
+#>                                            ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.role` is null
