@@ -66,6 +66,8 @@ def is_text_for_number(site: ErrorSite) -> bool:
     """Returns whether a number is text such as `"your-project-number"`, but not `i + 1` with a map's key as `i`."""
     failure = site.failure
     is_text = failure.expected == NUMBER and failure.actual.type.kind is Kind.STRING
+    if is_text and failure.actual.data == "":
+        return True  # `default = { example = { timeout = "", http = true } }`
     return is_text and not site.provenance and not binding_iteration(site.context)
 
 

@@ -109,3 +109,10 @@ resource "terraform_data" "this" {
 #> manual: Use `join(", ", var.users)`
 #> guess: Use `jsonencode(var.users)` (as JSON)
 }
+
+### An empty string for a number is a placeholder, even in a default that says more
+variable "jobs" { default = { example = { timeout = "", http = true } } }
+resource "terraform_data" "this" {
+  for_each = var.jobs
+  input    = each.value.timeout * 60
+}
