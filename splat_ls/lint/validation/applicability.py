@@ -6,7 +6,12 @@ from dataclasses import replace
 
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.validation.ambiguity import guesses_shape, has_other_reading
-from splat_ls.lint.validation.side_effects import has_side_effects, may_change_keys, may_change_outcome
+from splat_ls.lint.validation.side_effects import (
+    has_side_effects,
+    may_change_keys,
+    may_change_outcome,
+    may_pass_nothing,
+)
 from splat_ls.lint.validation.trial import Trial
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
@@ -25,6 +30,7 @@ def judged(fix: Fix, trial: Trial) -> Fix:
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after):
         return replace(fix, applicability=Applicability.MANUAL)
-    if changes_keys or may_change_outcome(before, after) or guesses_shape(before, after):
+    may_change_plan = changes_keys or may_change_outcome(before, after) or may_pass_nothing(before, after)
+    if may_change_plan or guesses_shape(before, after):
         return replace(fix, applicability=Applicability.UPDATE)
     return fix

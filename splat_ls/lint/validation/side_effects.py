@@ -8,7 +8,7 @@ from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
-from splat_ls.intent.switches import is_switch
+from splat_ls.intent.switches import is_on, is_switch
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.module import Module
@@ -23,7 +23,7 @@ from splat_ls.semantic.readers import (
     readers_in_child,
 )
 from splat_ls.semantic.references import block_reference, whole_block
-from splat_ls.semantic.splats import splats
+from splat_ls.semantic.splats import evaluated_splats, splats
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,
@@ -86,6 +86,20 @@ def may_change_outcome(before: Context, after: Context) -> bool:
     if not _removes_nesting(before, after):
         return False  # All other kinds of fix replace a node that fails, or keep its value.
     return not all(_needs_fix(use, after.module) for use in final_uses(before))
+
+
+def may_pass_nothing(before: Context, after: Context) -> bool:
+    """Returns whether a resource gets `one(x[*].id)` or `x[*].id` of a block that a caller can switch off.
+
+    It would then get null or an empty list, but `x[0].id` would stop the plan.
+    """
+    reference = block_reference(before)
+    if reference is None or not is_switch(before.module, reference.block) or is_on(before, reference.block):
+        return False
+    if _is_nothing(after.by_default):
+        return False  # It's off by default, so `_passes_nothing_to_resource` can see which readers get the null.
+    has_splat = any(after.contains(splat.context) for splat in evaluated_splats(after.attribute))
+    return has_splat and _reaches_resource(after)
 
 
 def _needs_fix(use: Context, fixed: Module) -> bool:

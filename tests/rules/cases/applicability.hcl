@@ -763,3 +763,23 @@ locals { a = contains([var.hosts[*].name], var.on ? "a" : var.host.nmae) }
 #> update: Use `var.hosts[*].name` (without the brackets)
 #>                                                        ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae`
 #> unsafe: Use `var.host.name`
+
+### A block that's on by default may be off for the block that reads it
+resource "terraform_data" "role" { count = var.on ? 1 : 0 }
+resource "terraform_data" "this" {
+  count = var.size
+  input = [terraform_data.role.id]
+#>         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
+#> manual: Use `terraform_data.role[*].id` without the brackets
+#> update: Use `one(terraform_data.role[*].id)`
+#> guess: Use `terraform_data.role[0].id` (only the first)
+}
+resource "aws_instance" "this" { ami = terraform_data.role.id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
+#> update: Use `one(terraform_data.role[*].id)`
+#> guess: Use `terraform_data.role[0].id` (only the first)
+output "role" { value = terraform_data.role.id }
+#>                      ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
+#> unsafe: Use `one(terraform_data.role[*].id)`
+#> update: Use `terraform_data.role[*].id`
+#> guess: Use `terraform_data.role[0].id` (only the first)

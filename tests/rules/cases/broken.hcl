@@ -44,7 +44,7 @@ locals { loop = !local.loop }
 resource "terraform_data" "few" { count = local.loop ? 1 : 0 }
 resource "aws_instance" "this" { ami = terraform_data.few.id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> unsafe: Use `one(terraform_data.few[*].id)`
+#> update: Use `one(terraform_data.few[*].id)`
 #> guess: Use `terraform_data.few[0].id` (only the first)
 
 locals { loop = [local.loop] }
