@@ -10,7 +10,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch
 from splat_ls.lint.validation.trial import changes_shape
-from splat_ls.module.declaration import Repetition
+from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
@@ -93,8 +93,8 @@ def may_pass_nothing(before: Context, after: Context) -> bool:
 
     It would then get null or an empty list, but `x[0].id` would stop the plan.
     """
-    reference = block_reference(before)
-    if reference is None or not is_switch(before.module, reference.block) or is_on(before, reference.block):
+    block = _switch_read_by(before)
+    if block is None or is_on(before, block):
         return False
     if _is_nothing(after.by_default):
         return False  # It's off by default, so `_passes_nothing_to_resource` can see which readers get the null.
@@ -221,7 +221,7 @@ def _passes_nothing_to_resource(before: Context, after: Context) -> bool:
     new = after.by_default
     if not _is_nothing(new):
         return False
-    if not _reads_switch(before) and not _fails_for_nothing(before):
+    if not _switch_read_by(before) and not _fails_for_nothing(before):
         return False  # `values(var.users)[*].mail` is empty if there are no users, as the author expects.
     return _reaches_resource(new)
 
@@ -231,10 +231,12 @@ def _is_nothing(context: Context) -> bool:
     return value.data in (None, "") or value.length == 0
 
 
-def _reads_switch(context: Context) -> bool:
-    """Returns whether a node reads from a block that has one instance or none, as if it had one."""
+def _switch_read_by(context: Context) -> Declaration | None:
+    """Returns the block of `x.id` or `[x.id]` if it has one instance or none."""
+    if isinstance(context.node, Tuple) and len(context.node.items) == 1:
+        context = context.inside(context.node.items[0]).unwrapped
     reference = block_reference(context)
-    return reference is not None and is_switch(context.module, reference.block)
+    return reference.block if reference and is_switch(context.module, reference.block) else None
 
 
 def _fails_for_nothing(context: Context) -> bool:

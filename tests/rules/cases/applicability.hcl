@@ -766,11 +766,11 @@ locals { a = contains([var.hosts[*].name], var.on ? "a" : var.host.nmae) }
 
 ### A block that's on by default may be off for the block that reads it
 resource "terraform_data" "role" { count = var.on ? 1 : 0 }
-resource "terraform_data" "this" {
-  count = var.size
-  input = [terraform_data.role.id]
-#>         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> manual: Use `terraform_data.role[*].id` without the brackets
+resource "aws_instance" "web" {
+  count           = var.size
+  security_groups = [terraform_data.role.id]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
+#> update: Use `terraform_data.role[*].id` without the brackets
 #> update: Use `one(terraform_data.role[*].id)`
 #> guess: Use `terraform_data.role[0].id` (only the first)
 }
