@@ -178,3 +178,14 @@ locals {
   a   = [for id in local.ids : id == "a"]
   b   = join(",", local.ids)
 }
+
+### An optional block reads the whole map as one of its elements
+resource "other_thing" "this" {
+  dynamic "site" {
+    for_each = var.on ? var.sites[*] : []
+#>                      ^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `values(var.sites)`
+#> update: Use `[for o in var.sites : o]`
+    content { name = upper(site.value.name) }
+  }
+}
