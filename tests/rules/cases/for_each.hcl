@@ -291,3 +291,8 @@ variable "role" {
 }
 resource "terraform_data" "this" { for_each = var.role.arns != null ? toset(var.role.arns) : [] }
 #>                                            ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.role` is null
+
+variable "role" { default = {} }
+resource "terraform_data" "this" { for_each = try(toset(var.role.arns), []) }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(try(toset(var.role.arns), []))`
