@@ -589,8 +589,16 @@ resource "other_thing" "main" {}
 locals { a = [for key in var.names : [other_thing.main[key].name, other_thing.main[key]]] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `other_thing.main` is a single resource, so it takes no index
 #> unsafe: Use `other_thing.main.name`
-#>                                                                ^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `other_thing.main` is a single resource, so it takes no index
-#> unsafe: Use `other_thing.main`
+
+resource "aws_vpc" "main" {}
+locals { a = { for name in var.names : name => aws_vpc.main[name] } }
+#>                                             ^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `aws_vpc.main` is a single resource, so it takes no index
+#> update: Use `aws_vpc.main`
+
+resource "aws_vpc" "main" {}
+locals { a = [for name in ["tags", "web"] : aws_vpc.main[name].id] }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_vpc.main` is a single resource, so it takes no index
+#> unsafe: Use `aws_vpc.main.id`
 
 locals { a = terraform_data.single[var.name].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
