@@ -10,7 +10,7 @@ from splat_ls.lint.validation.side_effects import (
     has_side_effects,
     may_change_keys,
     may_change_outcome,
-    may_pass_nothing,
+    may_hide_missing_instance,
 )
 from splat_ls.lint.validation.trial import Trial
 from splat_ls.module.declaration import Repetition
@@ -30,7 +30,7 @@ def judged(fix: Fix, trial: Trial) -> Fix:
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after):
         return replace(fix, applicability=Applicability.MANUAL)
-    may_change_plan = changes_keys or may_change_outcome(before, after) or may_pass_nothing(before, after)
+    may_change_plan = changes_keys or may_change_outcome(before, after) or may_hide_missing_instance(before, after)
     if may_change_plan or guesses_shape(before, after):
         return replace(fix, applicability=Applicability.UPDATE)
     return fix

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from splat_ls.diagnose.default_errors import missing_instance
 from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
@@ -54,23 +52,29 @@ def has_side_effects(before: Context, after: Context) -> bool:
 
 def may_change_keys(before: Context, after: Context) -> bool:
     """Returns whether a node decides the instances of a block that works today, so that they may exist."""
-    if _is_repaired(before.attribute, after.module):
+
+    def works(use: Context) -> bool:
+        """An attribute that fails without the fix gives no instances, and neither do its readers."""
+        return not _is_repaired(use.attribute, after.module)
+
+    uses = final_uses(before, passes_on=lambda use: _may_become_key(use) and works(use))
+    return works(before) and any(_decides_instances(use, before) and works(use) for use in uses)
+
+
+def _decides_instances(use: Context, origin: Context) -> bool:
+    """Returns whether a final use of `origin` is a `count`, a `for_each`, or an argument that leads to one."""
+    repetition = repetition_of(use.placed)
+    if repetition in (Repetition.COUNT, Repetition.ENABLED):
+        return True  # `count = length([x[*].id])` is 1.
+    if repetition is Repetition.FOR_EACH:
+        # `toset(try(var.sites[*].name, []))` works with the fallback.
+        return use.is_for_each and (not _lacks_keys(use) or origin.enclosing_try is not None)
+    if use.consumer:
         return False
-    return any(not _is_repaired(use.attribute, after.module) for use in _deciding_uses(before))
-
-
-def _deciding_uses(context: Context) -> Iterator[Context]:
-    """Yields the uses of a value that decide instances: a `count`, a `for_each`, or an argument that leads to one."""
-    for use in final_uses(context, passes_on=_may_become_key):
-        repetition = repetition_of(use.placed)
-        if repetition in (Repetition.COUNT, Repetition.ENABLED):
-            yield use  # `count = length([x[*].id])` is 1.
-        elif repetition is Repetition.FOR_EACH:
-            # `toset(try(var.sites[*].name, []))` works with the fallback.
-            if use.is_for_each and (_has_keys(use) or context.enclosing_try):
-                yield use
-        elif use.consumer is None and any(any(_deciding_uses(reader)) for reader in readers_in_child(use.attribute)):
-            yield use  # `ids = [x[*].id]`, where the called module has `count = length(var.ids)`.
+    for reader in readers_in_child(use.attribute):  # `ids = [x[*].id]`, and the module has `count = length(var.ids)`.
+        if any(_decides_instances(inner, reader) for inner in final_uses(reader, passes_on=_may_become_key)):
+            return True
+    return False
 
 
 def may_change_outcome(before: Context, after: Context) -> bool:
@@ -85,27 +89,31 @@ def may_change_outcome(before: Context, after: Context) -> bool:
         return True
     if not _removes_nesting(before, after):
         return False  # All other kinds of fix replace a node that fails, or keep its value.
+    if _is_repaired(before.attribute, after.module):
+        return False  # Nothing gets a value from `tags = merge([…])`.
     return not all(_needs_fix(use, after.module) for use in final_uses(before))
 
 
-def may_pass_nothing(before: Context, after: Context) -> bool:
-    """Returns whether a resource gets `one(x[*].id)` or `x[*].id` of a block that a caller can switch off.
+def may_hide_missing_instance(before: Context, after: Context) -> bool:
+    """Returns whether a fix for `x.id` would give a resource null or `[]` once a caller switches `x` off.
 
-    It would then get null or an empty list, but `x[0].id` would stop the plan.
+    `x[0].id` would stop the plan instead. If `x` is off by default, `_passes_nothing_to_resource` decides.
     """
     block = _switch_read_by(before)
-    if block is None or is_on(before, block):
+    if block is None or is_on(before, block) or _is_nothing(after.by_default):
         return False
-    if _is_nothing(after.by_default):
-        return False  # It's off by default, so `_passes_nothing_to_resource` can see which readers get the null.
-    has_splat = any(after.contains(splat.context) for splat in evaluated_splats(after.attribute))
-    return has_splat and _reaches_resource(after)
+    adds_splat = _contains_splat(after) and not _contains_splat(before)
+    return adds_splat and _reaches_resource(after)
+
+
+def _contains_splat(context: Context) -> bool:
+    return any(context.contains(splat.context) for splat in evaluated_splats(context.attribute))
 
 
 def _needs_fix(use: Context, fixed: Module) -> bool:
     """Returns whether a use fails today because of its value."""
     root = use.attribute.root
-    if repetition_of(use.placed) is Repetition.FOR_EACH and not _has_keys(root):
+    if repetition_of(use.placed) is Repetition.FOR_EACH and _lacks_keys(root):
         return True  # `for_each = toset([x[*].name])`
     if use.is_for_each:  # It's the readers of the iterator that fail.
         return any(_is_repaired(reader.attribute, fixed) for reader in iterator_uses(use))
@@ -162,11 +170,14 @@ def _may_become_key(use: Context) -> bool:
     return True
 
 
-def _has_keys(for_each: Context) -> bool:
+def _lacks_keys(for_each: Context) -> bool:
+    """Returns whether a `for_each` is surely invalid. `var.on ? toset(var.names) : []` may well work."""
     value = for_each.value()
-    if value.type.kind is Kind.SET:
-        return value.each.type.kind in (Kind.STRING, Kind.UNKNOWN)
-    return not value.is_sequence and not value.error
+    if not value.is_sequence:
+        return value.error is not None
+    if Kind.SET not in value.type.kinds:
+        return True
+    return value.each.type.kind not in (Kind.STRING, Kind.UNKNOWN)
 
 
 def _conflicts_with_fallback(before: Context, after: Context) -> bool:
@@ -233,7 +244,7 @@ def _is_nothing(context: Context) -> bool:
 
 def _switch_read_by(context: Context) -> Declaration | None:
     """Returns the block of `x.id` or `[x.id]` if it has one instance or none."""
-    if isinstance(context.node, Tuple) and len(context.node.items) == 1:
+    if isinstance(context.node, Tuple) and len(context.node.items) == 1 and not _contains_splat(context):
         context = context.inside(context.node.items[0]).unwrapped
     reference = block_reference(context)
     return reference.block if reference and is_switch(context.module, reference.block) else None

@@ -783,3 +783,34 @@ output "role" { value = terraform_data.role.id }
 #> unsafe: Use `one(terraform_data.role[*].id)`
 #> update: Use `terraform_data.role[*].id`
 #> guess: Use `terraform_data.role[0].id` (only the first)
+
+### The author of a splat allows for a block that's off
+resource "aws_instance" "web" { security_groups = [terraform_data.maybe[*].id] }
+#>                                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.maybe[*].id` (without the brackets)
+
+resource "aws_instance" "web" { security_groups = ["${terraform_data.off[*].id}"] }
+#>                                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.off[*].id` (without the brackets)
+
+### A set or an empty list may give instances today
+resource "terraform_data" "this" {
+  for_each = var.on ? toset([for name in var.names : name if !contains([var.hosts[*].name], name)]) : []
+#>                                                                     ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `var.hosts[*].name` (may change the keys)
+}
+
+### A local that fails gives no instances
+locals { users = merge([for team in var.teams : { for user in team.users : user => team.name }]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+#> unsafe: Use `…rge([for team in var.teams : { for user in team.users : user => team.name }]...)` for the whole call
+resource "terraform_data" "this" { for_each = local.users }
+
+locals {
+  nics  = [for host in var.hosts : [for nic in host.nics : { ip = nic.ip }]]
+  by_ip = { for nic in local.nics : nic.ip => nic }
+#>                                  ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
+#> unsafe: Use `flatten([for host in var.hosts : [for nic in host.nics : { ip = nic.ip }]])` in `local.nics`
+#> manual: Use `flatten(local.nics)` instead of `local.nics`
+}
+resource "terraform_data" "this" { for_each = local.by_ip }
