@@ -6,13 +6,9 @@ from dataclasses import replace
 
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.validation.ambiguity import guesses_shape, has_other_reading
-from splat_ls.lint.validation.side_effects import (
-    has_side_effects,
-    may_change_keys,
-    may_change_outcome,
-    may_hide_missing_instance,
-)
+from splat_ls.lint.validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.lint.validation.trial import Trial
+from splat_ls.lint.validation.working_plans import may_change_keys, may_change_outcome
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 

@@ -3,28 +3,23 @@
 from __future__ import annotations
 
 from splat_ls.diagnose.default_errors import missing_instance
-from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
+from splat_ls.diagnose.error_site import error_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch
-from splat_ls.lint.validation.trial import changes_shape
+from splat_ls.lint.validation.trial import changes_shape, flattens
 from splat_ls.module.declaration import Declaration, Repetition
-from splat_ls.module.module import Module
-from splat_ls.module.resolve import REPEATED_BLOCKS, repetition_of
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.module.resolve import REPEATED_BLOCKS
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import (
     final_uses,
     is_kept_by_consumer,
     is_opaque,
-    iterator_uses,
     readers,
-    readers_in_child,
 )
 from splat_ls.semantic.references import block_reference, whole_block
-from splat_ls.semantic.splats import evaluated_splats, splats
-from splat_ls.splat.site import Role
+from splat_ls.semantic.splats import evaluated_splats
 from splat_ls.syntax.nodes import (
-    AttributeStep,
     Call,
     Conditional,
     Expression,
@@ -35,7 +30,6 @@ from splat_ls.syntax.nodes import (
     children,
 )
 from splat_ls.value.failure import FailureKind
-from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value
 
 
@@ -48,50 +42,6 @@ def has_side_effects(before: Context, after: Context) -> bool:
         or _reorders(before, after)
         or _changes_length_or_positions(before, after)
     )
-
-
-def may_change_keys(before: Context, after: Context) -> bool:
-    """Returns whether a node decides the instances of a block that works today, so that they may exist."""
-
-    def works(use: Context) -> bool:
-        """An attribute that fails without the fix gives no instances, and neither do its readers."""
-        return not _is_repaired(use.attribute, after.module)
-
-    uses = final_uses(before, passes_on=lambda use: _may_become_key(use) and works(use))
-    return works(before) and any(_decides_instances(use, before) and works(use) for use in uses)
-
-
-def _decides_instances(use: Context, origin: Context) -> bool:
-    """Returns whether a final use of `origin` is a `count`, a `for_each`, or an argument that leads to one."""
-    repetition = repetition_of(use.placed)
-    if repetition in (Repetition.COUNT, Repetition.ENABLED):
-        return True  # `count = length([x[*].id])` is 1.
-    if repetition is Repetition.FOR_EACH:
-        # `toset(try(var.sites[*].name, []))` works with the fallback.
-        return use.is_for_each and (not _lacks_keys(use) or origin.enclosing_try is not None)
-    if use.consumer:
-        return False
-    for reader in readers_in_child(use.attribute):  # `ids = [x[*].id]`, and the module has `count = length(var.ids)`.
-        if any(_decides_instances(inner, reader) for inner in final_uses(reader, passes_on=_may_become_key)):
-            return True
-    return False
-
-
-def may_change_outcome(before: Context, after: Context) -> bool:
-    """Returns whether a fix changes a value that some code gets today, without failing.
-
-    Nobody can follow a value everywhere. Whatever is deployed may rely on the `true` of `try(host.enabeld, true)`, or
-    on the 1 of `length(var.sites[*])`.
-    """
-    if _is_refused(before):
-        return False
-    if before.enclosing_try:
-        return True
-    if not _removes_nesting(before, after):
-        return False  # All other kinds of fix replace a node that fails, or keep its value.
-    if _is_repaired(before.attribute, after.module):
-        return False  # Nothing gets a value from `tags = merge([…])`.
-    return not all(_needs_fix(use, after.module) for use in final_uses(before))
 
 
 def may_hide_missing_instance(before: Context, after: Context) -> bool:
@@ -108,76 +58,6 @@ def may_hide_missing_instance(before: Context, after: Context) -> bool:
 
 def _contains_splat(context: Context) -> bool:
     return any(context.contains(splat.context) for splat in evaluated_splats(context.attribute))
-
-
-def _needs_fix(use: Context, fixed: Module) -> bool:
-    """Returns whether a use fails today because of its value."""
-    root = use.attribute.root
-    if repetition_of(use.placed) is Repetition.FOR_EACH and _lacks_keys(root):
-        return True  # `for_each = toset([x[*].name])`
-    if use.is_for_each:  # It's the readers of the iterator that fail.
-        return any(_is_repaired(reader.attribute, fixed) for reader in iterator_uses(use))
-    whole = use.parent if use.consumer else use
-    sites = _uncaught_failures(use.attribute)
-    is_involved = any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
-    return is_involved and _is_repaired(use.attribute, fixed)
-
-
-def _is_repaired(attribute: AttributeContext, fixed: Module) -> bool:
-    """Returns whether an attribute has fewer failures in the module with the fix."""
-    with_fix = AttributeContext(fixed, fixed.current(attribute.placed))
-    return len(_uncaught_failures(with_fix)) < len(_uncaught_failures(attribute))
-
-
-def _uncaught_failures(attribute: AttributeContext) -> list[ErrorSite]:
-    """Returns the failures that stop a plan if they're reached, also those of the defaults."""
-    sites = (*error_sites(attribute), *error_sites(attribute.by_default))
-    return [
-        site for site in sites if not site.failure.guard.is_caught and site.failure.kind is not FailureKind.UNLISTED
-    ]
-
-
-def _removes_nesting(before: Context, after: Context) -> bool:
-    if isinstance(before.node, Tuple):
-        return True  # `[x[*].id]`
-    if any(splat.role is Role.MAP and not splat.each_code for splat in splats(before)):
-        return True  # `var.sites[*]`
-    return _flattens(before, after)
-
-
-def _flattens(before: Context, after: Context) -> bool:
-    match after.node:
-        case Call(name="flatten" | "one") | Call(expand=True):
-            return before.value().is_sequence
-    return False
-
-
-def _is_refused(context: Context) -> bool:
-    """Returns whether the engine refuses a reference even in `try`, as it does `x.id` if `x` has `count`."""
-    reference = block_reference(context)
-    if reference is None or not reference.is_validated:
-        return False
-    has_key = not isinstance(reference.key, AttributeStep)
-    takes_key = reference.block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
-    return has_key != takes_key
-
-
-def _may_become_key(use: Context) -> bool:
-    """Returns whether a value can affect keys through its consumer. The `b` of `for_each = { a = b }` can't."""
-    match use.consumer:
-        case For(braces=True, body=value) | ObjectItem(value=value) if value is use.node:
-            return not all(whole.is_for_each for whole in final_uses(use.parent))
-    return True
-
-
-def _lacks_keys(for_each: Context) -> bool:
-    """Returns whether a `for_each` is surely invalid. `var.on ? toset(var.names) : []` may well work."""
-    value = for_each.value()
-    if not value.is_sequence:
-        return value.error is not None
-    if Kind.SET not in value.type.kinds:
-        return True
-    return value.each.type.kind not in (Kind.STRING, Kind.UNKNOWN)
 
 
 def _conflicts_with_fallback(before: Context, after: Context) -> bool:
@@ -304,7 +184,7 @@ def _reorders(before: Context, after: Context) -> bool:
 
 def _changes_length_or_positions(before: Context, after: Context) -> bool:
     """Returns whether a fix flattens a local whose readers count its elements, or pick one."""
-    if not _flattens(before, after):
+    if not flattens(before, after):
         return False
     uses = [use for use in final_uses(before) if use.attribute.identity != before.attribute.identity]
     if any(use.consuming_function == "length" for use in uses):

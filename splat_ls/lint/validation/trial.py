@@ -68,6 +68,14 @@ def changes_shape(before: Context, after: Context) -> bool:
     return not isinstance(after.node, Traversal) or len(splats(after)) > len(old_splats)
 
 
+def flattens(before: Context, after: Context) -> bool:
+    """Returns whether a fix puts a list into `flatten` or `one`, or expands it."""
+    match after.node:
+        case Call(name="flatten" | "one") | Call(expand=True):
+            return before.value().is_sequence
+    return False
+
+
 def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:
     """Returns the innermost expression that contains a node and some edits."""
     while context.parents:
