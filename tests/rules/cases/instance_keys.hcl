@@ -624,3 +624,13 @@ locals { a = module.child.count }
 #> unsafe: Use `module.child[*].count`
 #- child/main.tf
 output "count" { value = 3 }
+
+### A block refers to itself
+resource "terraform_data" "this" {
+  count = 2
+  input = terraform_data.this.id
+#>        ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.this` uses `count`, so it needs an index
+  provisioner "local-exec" { command = "echo ${terraform_data.this.id}" }
+#>                                             ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.this` uses `count`, so it needs an index
+#> manual: Use `self.id`
+}
