@@ -13,7 +13,7 @@ from benchmarks.client import Client
 _REFERENCE = re.compile(r"[^#]*= .*?\b(var|local)\.\w+")
 _KEYSTROKES = 200
 _COMMENTS = 10
-_IDLE_SECONDS = 6
+_IDLE_SECONDS = 60  # Long enough that one garbage collection hardly counts.
 
 
 def typing(files: Sequence[Path], scale: float) -> Iterator[Sequence[str]]:
