@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import ErrorSite, error_sites
+from collections.abc import Iterator
+
+from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.lint.validation.trial import flattens
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.module import Module
@@ -13,12 +15,15 @@ from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, For, ObjectItem, Tuple
-from splat_ls.value.failure import FailureKind
+from splat_ls.value.failure import Demand, FailureKind
+from splat_ls.value.guard import GuardKind
 from splat_ls.value.type import Kind
 
 
 def may_change_keys(before: Context, after: Context) -> bool:
     """Returns whether a node decides the instances of a block that works today, so that they may exist."""
+    if any(failure.demand is Demand.ATTRIBUTE for failure in failures_at(before)):
+        return False  # The `null` of `for_each = var.on ? var.zones : null` never gives instances.
 
     def works(use: Context) -> bool:
         """An attribute that fails without the fix gives no instances, and neither do its readers."""
@@ -105,7 +110,7 @@ def _needs_fix(use: Context, fixed: Module) -> bool:
     if use.is_for_each:  # It's the readers of the iterator that fail.
         return any(_is_repaired(reader.attribute, fixed) for reader in iterator_uses(use))
     whole = use.parent if use.consumer else use
-    sites = _uncaught_failures(use.attribute)
+    sites = _plan_failures(use.attribute)
     is_involved = any(whole.contains(site.context) or site.context.contains(whole) for site in sites)
     return is_involved and _is_repaired(use.attribute, fixed)
 
@@ -113,11 +118,15 @@ def _needs_fix(use: Context, fixed: Module) -> bool:
 def _is_repaired(attribute: AttributeContext, fixed: Module) -> bool:
     """Returns whether an attribute has fewer failures in the module with the fix."""
     with_fix = AttributeContext(fixed, fixed.current(attribute.placed))
-    return len(_uncaught_failures(with_fix)) < len(_uncaught_failures(attribute))
+    return len(list(_plan_failures(with_fix))) < len(list(_plan_failures(attribute)))
 
 
-def _uncaught_failures(attribute: AttributeContext) -> list[ErrorSite]:
-    """Returns the failures that stop a plan if they're reached, also those of the defaults."""
-    sites = (*error_sites(attribute), *error_sites(attribute.by_default))
-    uncaught = [site for site in sites if not site.failure.guard.is_caught]
-    return [site for site in uncaught if site.failure.kind is not FailureKind.UNLISTED]
+def _plan_failures(attribute: AttributeContext) -> Iterator[ErrorSite]:
+    """Yields the failures that stop a plan with any instances and elements, also those of the defaults."""
+    for site in (*error_sites(attribute), *error_sites(attribute.by_default)):
+        failure = site.failure
+        if failure.guard.is_caught or failure.kind is FailureKind.UNLISTED:
+            continue
+        if failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}:
+            continue  # `var.on ? subnet.public : true` works while `on` is false.
+        yield site

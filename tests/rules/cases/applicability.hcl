@@ -814,3 +814,13 @@ locals {
 #> manual: Use `flatten(local.nics)` instead of `local.nics`
 }
 resource "terraform_data" "this" { for_each = local.by_ip }
+
+### A failure in a branch that's off doesn't stop the plan
+locals {
+  nics   = [for host in var.hosts : host.nics]
+  chosen = [for nic in local.nics : nic if var.off ? nic.ip != "" : true]
+#>                                                   ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
+#> update: Use `flatten([for host in var.hosts : host.nics])` in `local.nics` (may change the keys)
+#> manual: Use `flatten(local.nics)` instead of `local.nics` (may change the keys)
+}
+resource "terraform_data" "this" { count = length(local.chosen) }
