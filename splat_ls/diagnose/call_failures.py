@@ -17,8 +17,7 @@ from splat_ls.module.resolve import repeating_blocks, repetition_of
 from splat_ls.module.sources import Sources
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
-from splat_ls.value.failure import Failure, FailureKind
-from splat_ls.value.guard import GuardKind
+from splat_ls.value.failure import Failure, FailureKind, Stops
 from splat_ls.value.value import Tristate
 
 _EVALUATED_BLOCKS: Final = frozenset({"check", "data", "ephemeral", "locals", "module", "output", "resource"})
@@ -38,7 +37,7 @@ class Evidence(Enum):
         if self is Evidence.CERTAIN or failure.kind not in (FailureKind.TYPE, FailureKind.ATTRIBUTE):
             return failure.is_certain
         # A module may take several types on purpose: `try(upper(var.id), var.id[0])`, `var.one ? upper(var.id) : ""`.
-        return not failure.guard.is_caught and failure.guard.undecided <= {GuardKind.BLOCK, GuardKind.ELEMENT}
+        return failure.stops >= Stops.WITH_ANY_ELEMENT
 
 
 @dataclass(frozen=True, slots=True)

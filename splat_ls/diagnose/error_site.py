@@ -14,8 +14,7 @@ from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Step, Traversal, children, unwrap
 from splat_ls.text.span import RelOffset
-from splat_ls.value.failure import Demand, Failure, FailureKind
-from splat_ls.value.guard import GuardKind
+from splat_ls.value.failure import Demand, Failure, FailureKind, Stops
 from splat_ls.value.value import Provenance
 
 
@@ -124,8 +123,7 @@ class ErrorSite:
     @property
     def always_fails(self) -> bool:
         """Whether the failure happens in every instance of its block, also with the defaults."""
-        is_unconditional = self.failure.guard.undecided <= {GuardKind.BLOCK}
-        return is_unconditional and self.recurs_in(self.attribute.by_default) is not None
+        return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.by_default) is not None
 
     @property
     def is_typo(self) -> bool:

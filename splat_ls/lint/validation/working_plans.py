@@ -15,8 +15,7 @@ from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, For, ObjectItem, Tuple
-from splat_ls.value.failure import Demand, FailureKind
-from splat_ls.value.guard import GuardKind
+from splat_ls.value.failure import Demand, Stops
 from splat_ls.value.type import Kind
 
 
@@ -124,9 +123,5 @@ def _is_repaired(attribute: AttributeContext, fixed: Module) -> bool:
 def _plan_failures(attribute: AttributeContext) -> Iterator[ErrorSite]:
     """Yields the failures that stop a plan with any instances and elements, also those of the defaults."""
     for site in (*error_sites(attribute), *error_sites(attribute.by_default)):
-        failure = site.failure
-        if failure.guard.is_caught or failure.kind is FailureKind.UNLISTED:
-            continue
-        if failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}:
-            continue  # `var.on ? subnet.public : true` works while `on` is false.
-        yield site
+        if site.failure.stops >= Stops.WITH_ANY_ELEMENT:  # `var.on ? subnet.public : true` works while `on` is false.
+            yield site
