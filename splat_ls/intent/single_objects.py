@@ -21,7 +21,7 @@ def is_one_object(value: Value) -> bool:
 def is_loop_over_object(context: Context) -> bool:
     """Returns whether a node is like `[for vpc in aws_vpc.main : vpc.id]`, which visits the object's attributes."""
     node = context.node
-    if not isinstance(node, For) or not is_one_object(context.value(node.source)):
+    if not isinstance(node, For):
         return False
     if not is_over_one_value(node, context.scope):
         return False  # In `{ web = { port = 80 } }`, it's the members that have the attribute.
