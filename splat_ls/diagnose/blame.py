@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
+from splat_ls.diagnose.absence import is_absence, is_switched_off
 from splat_ls.diagnose.call_failures import Evidence, InnerFailure
 from splat_ls.diagnose.call_path import InnerAttribute
-from splat_ls.diagnose.default_errors import is_absence, is_switched_off
 from splat_ls.module.module import Module
+from splat_ls.module.variant import Entries
+from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
-from splat_ls.value.equality import are_equal
+from splat_ls.value.equality import are_equal, quoted
+from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
+
+_MAX_ENTRIES: Final = 100
+"""In a longer argument, no entry is named. Each takes an evaluation."""
 
 
 def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> Iterator[str]:
@@ -46,6 +53,41 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     yield from filter(gives_value, [*origins, *changed, *passed, *missing])
     # `mode = "spare"` leads an installed module to `local.spares[0]` of its own empty list.
     yield from changed
+
+
+def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | None:
+    """Returns the `["db"]` or `[1]` of the first entry that an argument's list or map fails with, and works without.
+
+    `argument` is evaluated for a plan.
+    """
+    call = failure.attribute.calls[0]
+    value = argument.inference.value
+    positions = range(len(value.members))
+    if not 1 < len(positions) <= _MAX_ENTRIES or value.type.kind is Kind.SET or not value.is_complete:
+        return None
+    if any(instance.is_read_by(argument.placed) for instance in argument.module.known_instances(argument.placed)[:1]):
+        return None  # With `rules = each.value`, each instance of the call has other entries.
+    if not may_show(call.called_by(argument.module).value(argument.child_variable), Detail.KEYS):
+        return None
+
+    def fails_with(kept: Sequence[int]) -> bool:
+        called = call.called_by(argument.module, only=Entries(argument.child_variable, tuple(sorted(kept))))
+        return failure.in_called_module.recurs_from(called) is not None
+
+    if fails_with([]):
+        return None  # The argument is wrong as a whole, like a map for a splat.
+    working: list[int] = []
+    for position in positions:
+        if not fails_with([*working, position]):
+            working.append(position)
+    if not working:
+        return None  # All entries are wrong.
+    for position in positions:
+        if position in working or not fails_with([position]):
+            continue  # The last attribute of an object only completes it.
+        if fails_with([*working, position]):  # Otherwise, it refers to a later entry, and has only lacked that.
+            return f"[{quoted(value.names[position]) if value.names else position}]"
+    return None
 
 
 def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:

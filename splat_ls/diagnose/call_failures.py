@@ -11,16 +11,19 @@ from typing import Final
 from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.type_errors import is_assertion, is_intended
-from splat_ls.module.declaration import called_name, owner_address
+from splat_ls.module.declaration import called_name, is_constant, owner_address
 from splat_ls.module.module import Module
-from splat_ls.module.resolve import repeating_blocks, repetition_of
+from splat_ls.module.resolve import repeating_blocks
 from splat_ls.module.sources import Sources
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.syntax.literals import is_literal
 from splat_ls.value.failure import Failure, FailureKind, Stops
 from splat_ls.value.value import Tristate
 
-_EVALUATED_BLOCKS: Final = frozenset({"check", "data", "ephemeral", "locals", "module", "output", "resource"})
+_EVALUATED_BLOCKS: Final = frozenset(
+    {"check", "data", "ephemeral", "locals", "module", "output", "resource", "variable"}
+)
 _MAX_CALLS: Final = 25
 """Each instance of a call takes an evaluation of its whole module, and nested calls multiply them."""
 
@@ -50,6 +53,11 @@ class InnerFailure:
     """Whether it's definitely reached, and so are the calls that lead there."""
 
     @property
+    def identity(self) -> Hashable:
+        """Equal for all instances and paths of calls that lead to it."""
+        return self.attribute.placed, self.site.failure.operation
+
+    @property
     def in_called_module(self) -> InnerFailure:
         return replace(self, attribute=self.attribute.in_called_module)
 
@@ -62,7 +70,7 @@ class InnerFailure:
 
 
 def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int = _MAX_CALLS) -> list[InnerFailure]:
-    """Returns the failures in the module that a `source` names, and in those that it calls.
+    """Returns the failures in the module that a call's `source` or other argument goes to, and in those that it calls.
 
     `source` is evaluated for a plan. The path of each failure starts with this call. `budget` is how many instances of
     calls may be evaluated one by one.
@@ -98,9 +106,10 @@ def evaluate_in_steps(caller: Module, placed: PlacedAttribute) -> Iterator[None]
         for attribute in _reached_attributes(child, source.called, Evidence.CERTAIN):
             if _is_source(attribute.placed):
                 yield from evaluate(attribute)
-            else:
+                continue
+            if _may_fail(child, attribute.placed):
                 attribute.module.inference(attribute.placed)
-                yield
+            yield
 
     source = AttributeContext(caller.by_default, placed)
     if _is_source(placed) and source.is_surely_evaluated:
@@ -128,8 +137,8 @@ def _failures(child: Module, called: Module, evidence: Evidence, budget: int) ->
     for attribute in _reached_attributes(child, called, evidence):
         if _is_source(attribute.placed):
             found += failures_in_call(attribute, evidence, budget)
-        else:
-            sites = [site for site in error_sites(attribute) if _counts(site, evidence)]
+        elif _may_fail(child, attribute.placed):
+            sites = [site for site in error_sites(attribute) if _is_unexpected(site, evidence)]
             found += [InnerFailure(InnerAttribute(attribute.placed), site, site.failure.is_certain) for site in sites]
     return _distinct(found)
 
@@ -146,7 +155,12 @@ def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> It
             unreached.add(blocks[-1])
 
 
-def _counts(site: ErrorSite, evidence: Evidence) -> bool:
+def _may_fail(child: Module, placed: PlacedAttribute) -> bool:
+    """Returns whether any arguments can break an attribute. That's inferred once, not for each call."""
+    return AttributeContext(child, placed).cached(_may_fail, lambda attribute: attribute.inference.may_fail)
+
+
+def _is_unexpected(site: ErrorSite, evidence: Evidence) -> bool:
     return evidence.accepts(site.failure) and not is_assertion(site) and not is_intended(site)
 
 
@@ -154,7 +168,7 @@ def _distinct(failures: Sequence[InnerFailure]) -> list[InnerFailure]:
     """Returns each failure once, although many instances and paths of calls can lead to it."""
     distinct: dict[Hashable, InnerFailure] = {}
     for failure in failures:
-        distinct.setdefault((failure.attribute.placed, failure.site.failure.operation), failure)
+        distinct.setdefault(failure.identity, failure)
     return list(distinct.values())
 
 
@@ -168,7 +182,7 @@ def _attributes_by_instances(module: Module) -> Mapping[tuple[Block, ...], Seque
     def find() -> dict[tuple[Block, ...], list[PlacedAttribute]]:
         groups: dict[tuple[Block, ...], list[PlacedAttribute]] = {}
         for placed in _evaluated_attributes(module):
-            if _is_source(placed) or _may_depend_on_arguments(module, placed):
+            if _is_source(placed) or not (is_constant(placed) or is_literal(placed.attribute)):
                 groups.setdefault(repeating_blocks(placed), []).append(placed)
         return groups
 
@@ -185,15 +199,3 @@ def _evaluated_attributes(module: Module) -> Iterator[PlacedAttribute]:
                 owner = module.declaration(owner_address(placed))
                 if section.block.type == "check" or (owner and not owner.is_overridden):
                     yield placed
-
-
-def _may_depend_on_arguments(module: Module, placed: PlacedAttribute) -> bool:
-    """Rules out constants, and a variable with an exact type that's just passed on, without parsing them."""
-    attribute = placed.attribute
-    if "." not in attribute.text:
-        return False
-    code = attribute.text[attribute.value_start :].strip()
-    is_variable = code.startswith("var.") and code in module.addresses
-    if not is_variable or repetition_of(placed) or attribute.name == "for_each":
-        return True
-    return not module.value(code).type.is_exact

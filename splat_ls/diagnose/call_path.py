@@ -8,9 +8,12 @@ from typing import NamedTuple, TypeVar
 
 from splat_ls.module.declaration import owner_address
 from splat_ls.module.known_instances import InstanceKeys
+from splat_ls.module.locations import FailingCode
 from splat_ls.module.module import Module
+from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute
+from splat_ls.syntax.nodes import Node
 
 T = TypeVar("T")
 
@@ -25,9 +28,9 @@ class CallStep(NamedTuple):
     def name(self) -> str:
         return self.block.labels[0]
 
-    def called_by(self, caller: Module, unknown: str | None = None) -> Module:
+    def called_by(self, caller: Module, unknown: str | None = None, only: Entries | None = None) -> Module:
         """Like `Module.called`, for a call that another variant of the caller has already followed."""
-        called = caller.called(self.name, unknown, self.instance)
+        called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)
         assert called  # Variants only differ in their values.
         return called
 
@@ -58,6 +61,17 @@ class InnerAttribute:
     def behind(self, call: CallStep) -> InnerAttribute:
         """Returns the attribute as the caller of its module sees it."""
         return replace(self, calls=(call, *self.calls))
+
+    def code_of(self, node: Node) -> FailingCode:
+        return FailingCode.of(tuple(call.name for call in self.calls), self.placed, node)
+
+    def for_any_caller(self, module: Module) -> AttributeContext:
+        """Returns the attribute in its own module, given the outermost one."""
+        for call in self.calls:
+            child = module.child(call.name)
+            assert child  # The path has been followed before.
+            module = child
+        return AttributeContext(module, self.placed)
 
     def evaluated_from(self, module: Module) -> AttributeContext:
         """Returns the attribute with the values that a variant of the outermost module gives it."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import Enum
 
 from splat_ls.intent.typos import attribute_names, is_typo
-from splat_ls.module.declaration import Declaration, Repetition
+from splat_ls.module.declaration import Declaration
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.references import whole_block
@@ -31,6 +31,8 @@ class ErrorSite:
 
     attribute: AttributeContext
     failure: Failure
+    for_any_caller: AttributeContext | None = None
+    """If only a plan or a call has the failure, the same attribute without those values."""
 
     @property
     def step(self) -> Step | None:
@@ -98,16 +100,13 @@ class ErrorSite:
         return next((operand.provenance_within for operand in operands if operand.provenance_within), None)
 
     @property
-    def repeated_block(self) -> Declaration | None:
-        """The block whose instances the operand takes as a list, like a splat: `one(x).id`, `element(x, 0)`."""
+    def operand_block(self) -> Declaration | None:
+        """The block that the operand takes as a whole, like a splat: `one(x).id`, `element(x, 0)`."""
         node = unwrap(self.position[0].source) if self.step else self.context.expression
         match node:
             case Call(name="one", arguments=(instances,)):
                 node = instances
-        block = whole_block(self.context, node)
-        if block is None or block.repetition is Repetition.SINGLE:
-            return None
-        return block
+        return whole_block(self.context, node)
 
     @property
     def iterator(self) -> str | None:

@@ -18,6 +18,7 @@ from splat_ls.diagnose.type_words import (
 )
 from splat_ls.functions.signatures import signature
 from splat_ls.intent.single_objects import is_assigned_block
+from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
 from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role
@@ -37,10 +38,11 @@ from splat_ls.syntax.nodes import (
     has_splat,
     key_name,
 )
+from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail, may_show
-from splat_ls.value.type import UNTYPED, Kind
+from splat_ls.value.type import UNTYPED, Kind, Type
 from splat_ls.value.value import Nullness, Tristate, Value
 
 _WRONG_VALUES: Final = {
@@ -79,6 +81,8 @@ def _describe_operation(site: ErrorSite) -> str:
             return _describe_null(site)
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
+        case _ if failure.demand is Demand.ATTRIBUTE:
+            return "`count` can't be negative or have a fraction"
         case _, Call(name="one"):
             return "`one` takes at most one element, but there are several"
         case _, Call(name=name):
@@ -216,13 +220,28 @@ def _describe_mismatch(site: ErrorSite) -> str:
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
             expected = plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
-    is_declared = failure.demand is Demand.ATTRIBUTE  # Otherwise, the expected type may be that of a secret value.
-    if is_declared and (difference := innermost_difference(failure.expected, failure.actual)):
-        subject = _requirement(context).subject
-        return f"{subject} needs {as_code(difference.path)} to be {difference.expected}, not {difference.actual}"
+    if failure.demand is Demand.ATTRIBUTE:  # Otherwise, the expected type may be that of a secret value.
+        return _describe_misfit(_requirement(context), failure.expected, failure.actual)
     if actual == expected:
         return f"{_requirement(context)} {expected} of another type"
     return f"{_requirement(context)} {expected}, not {actual}"
+
+
+def describe_tfvars_misfit(variable: str, expected: Type, actual: Value) -> str:
+    """Returns the sentence for a value that doesn't fit its variable. It only has names from the type."""
+    return _describe_misfit(_Requirement(as_code(variable), _TAKES), expected, actual)
+
+
+def _describe_misfit(requirement: _Requirement, declared: Type, value: Value) -> str:
+    if difference := innermost_difference(declared, value):
+        path = as_code(difference.path)
+        return f"{requirement.subject} needs {path} to be {difference.expected}, not {difference.actual}"
+    if declared.element and is_same_collection(declared, value.type) and fit(value, declared) is Fit.POSSIBLE:
+        return f"{requirement} elements of one type"  # `map(any)`
+    expected, actual = contrast(declared, value)
+    return (
+        f"{requirement} {expected} of another type" if actual == expected else f"{requirement} {expected}, not {actual}"
+    )
 
 
 def _describe_results(site: ErrorSite) -> str:
@@ -249,7 +268,7 @@ def _describe_results(site: ErrorSite) -> str:
 
 def _may_name_keys(context: Context, node: Expression) -> bool:
     """Returns whether a message may show the keys at any depth of a node's value."""
-    may_have_tfvars = context.module.by_default is context.module
+    may_have_tfvars = context.module.world is not World.ANY_CALLER
     return may_show(context.value(node), Detail.TYPE, from_tfvars=may_have_tfvars)
 
 

@@ -1,35 +1,13 @@
-"""Finds the uses of a collection that's null unless the caller sets it."""
+"""Finds the null variable that a failure comes from."""
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import ErrorSite, failures_at
+from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.shared_cause import SharedCause
-from splat_ls.diagnose.value_source import is_set_by_environment
-from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.references import canonical, local_of, resolved_path
-from splat_ls.semantic.splats import Splat
-from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal, Variable, walk
-from splat_ls.value.value import Nullness, Tristate
-
-
-def may_splat_null(splat: Splat) -> bool:
-    """Returns whether the source is a list that's null unless a caller sets it, and nothing allows for that.
-
-    A splat makes `[]` of any other null, but fails for one that has the type of a list.
-    """
-    source = splat.source_value
-    context = splat.context
-    if not source.is_sequence or context.enclosing_try:
-        return False
-    if is_set_by_environment(context.module, source.origin or ""):
-        return False
-    failures = [failure for failure in failures_at(context) if failure.operand is splat.star]
-    if any(failure.is_certain for failure in failures):
-        return True  # A plan with the defaults fails, whatever the conditions around the splat test.
-    if not failures and context.module.declaration(tfvars_address(source.origin or "")):
-        return False  # A tfvars file sets it, and not to null.
-    return source.null is Nullness.DEFAULT and not _is_tested(splat)
+from splat_ls.semantic.references import canonical, resolved_path
+from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable
+from splat_ls.value.value import Tristate
 
 
 def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | None:
@@ -68,27 +46,3 @@ def null_cause(context: Context, null: Expression) -> SharedCause | None:
     if context.placed.blocks[0].type in ("run", "variables"):
         return None  # A test sets its own variables.
     return SharedCause(f"var.{names[0]}", tuple(names[1:]))
-
-
-def _is_tested(splat: Splat) -> bool:
-    """Returns whether a condition around a splat mentions its source, also through locals.
-
-    The evaluator only narrows for `x != null`. But a warning is just as useless after `can(x[0])` or `local.has_x`.
-    """
-    module = splat.context.module
-    tested = splat.site.source
-    match tested:
-        case Call(name="try", arguments=(first, *_)):
-            tested = first  # `try(group.options, null)[*]`
-    source = resolved_path(module, tested)
-    waiting = [guard.condition for guard in splat.context.guard]
-    seen = set()
-    for condition in filter(None, waiting):
-        for node in walk(condition):
-            if isinstance(node, Traversal) and resolved_path(module, node)[: len(source)] == source:
-                return True
-            local = local_of(module, node)
-            if local and local not in seen:
-                seen.add(local)
-                waiting.append(local.expression("value"))
-    return False

@@ -14,13 +14,11 @@ class SharedCause:
     """Equal for all uses in a module. It refers to no tree, so it stays valid when other code is edited."""
 
     address: str | None
-    """The local, output or variable. None for a `for_each`, a loop or an argument, whose uses are all in its block."""
+    """The declaration that it's in. Without one, its uses are all in its block."""
     part: tuple[str | int, ...] = ()
     """Tells the causes in one declaration or block apart."""
     calls: tuple[str, ...] = ()
-    """The module calls that lead to the declaration."""
-    path: str | None = field(default=None, compare=False)
-    """With `calls`, the file in which the cause has a finding of its own."""
+    """The module calls that lead to the declaration. The cause then has a finding in that module, too."""
     has_repair: bool = field(default=False, compare=False)
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
     is_switch: bool = field(default=False, compare=False)
@@ -33,9 +31,8 @@ def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
     """Returns the cause that's an expression."""
     placed = context.placed
     node = context.node
-    if placed.blocks[-1].type == "locals" or (placed.blocks[-1].type, placed.attribute.name) == ("output", "value"):
-        return SharedCause(owner_address(placed), (node.start, node.end), has_repair=has_repair)
-    return SharedCause(None, (placed.start, node.start, node.end), has_repair=has_repair)
+    part: tuple[str | int, ...] = (*placed.nesting, placed.attribute.name, node.start, node.end)
+    return SharedCause(owner_address(placed), part, has_repair=has_repair)
 
 
 def cause_in_variables(variables: Sequence[str]) -> SharedCause | None:

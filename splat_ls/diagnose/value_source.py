@@ -1,71 +1,67 @@
-"""Tells where the value that fails in a plan comes from: somebody wrote it, it's off, or it's a placeholder."""
+"""Says where the values of a plan come from, and what they are, as far as a finding may."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from enum import Enum
+import os
+from collections.abc import Iterable, Sequence
+from pathlib import PurePath
+from typing import Final
 
-from splat_ls.module.declaration import environment_address, tfvars_address
+from splat_ls.diagnose.phrases import as_code
+from splat_ls.module.declaration import tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.value.value import Value
+from splat_ls.value.shown import Detail, may_show, shown
+
+_WIDTH: Final = 20
 
 
-class Source(Enum):
-    """Where the value of a variable in a plan comes from, from the most to the least likely to be used as it is."""
-
-    WRITTEN = "a default that isn't empty, or a value in tfvars"
-    OFF = "a default of null, `false` or 0"
-    BLANK = 'a default of `""`, which is a placeholder unless it switches a block off'
-    PLACEHOLDER = "a default of `[]` or `{}`, which every caller replaces, or one that an environment replaces"
-
-
-def with_written_values(attribute: AttributeContext) -> AttributeContext:
-    """Returns an attribute as a plan sees it, except that only the type of other variables is known."""
-    module = attribute.module
-    ignored = weaker_variables(module, module.variables_read(attribute.placed), Source.WRITTEN)
-    return AttributeContext(module.without_defaults(ignored), attribute.placed)
-
-
-def weaker_variables(module: Module, variables: Iterable[str], source: Source) -> set[str]:
-    """Returns the variables whose values are less likely to be used than those from a source."""
-    order = list(Source)
-    return {variable for variable in variables if order.index(source_of(module, variable)) > order.index(source)}
-
-
-def source_of(module: Module, variable: str) -> Source:
-    if module.declaration(tfvars_address(variable)):
-        return Source.WRITTEN
-    if is_set_by_environment(module, variable):
-        return Source.PLACEHOLDER
-    return _source_of_default(module.by_default.value(variable))
+def tfvars_files(module: Module, variables: Iterable[str]) -> tuple[str, ...]:
+    """Returns the files that set some variables, by their path from the module's folder, or else by their name."""
+    names = set()
+    for variable in variables:
+        given = module.declaration(tfvars_address(variable))
+        declared = module.declaration(variable)
+        if given is None or declared is None:
+            continue
+        path = PurePath(given.path)
+        folder = os.path.dirname(declared.path)
+        names.add(path.relative_to(folder).as_posix() if path.is_relative_to(folder) else path.name)
+    return tuple(sorted(names))
 
 
 def reads_only_defaults(attribute: AttributeContext) -> bool:
     """Returns whether an attribute reads a variable with a default, and none that a tfvars file sets."""
     module = attribute.module
     variables = module.variables_read(attribute.placed)
-    if any(module.declaration(tfvars_address(variable)) for variable in variables):
+    if tfvars_files(module, variables):
         return False
     return any("default" in declaration.arguments for declaration in map(module.declaration, variables) if declaration)
 
 
-def is_set_by_environment(module: Module, variable: str) -> bool:
-    """Returns whether a variable is set in a file such as `envs/prod.tfvars`, and in none that every plan loads."""
-    if module.declaration(tfvars_address(variable)):
-        return False
-    return module.declaration(environment_address(variable)) is not None
+def describe_values(module: Module, variables: Sequence[str]) -> str:
+    """Returns the values of some variables as a clause: `` `var.on` is false``. It's empty unless all can be shown."""
+    clauses = []
+    for variable in variables:
+        state = _state(module, variable)
+        if state is None:
+            return ""
+        clauses.append(f"{as_code(variable)} is {state}")
+    return " and ".join(clauses)
 
 
-def _source_of_default(value: Value) -> Source:
-    if value.is_null or value.data in (False, 0):
-        return Source.OFF
-    if value.data == "":
-        return Source.BLANK
-    if value.length == 0:
-        return Source.PLACEHOLDER
-    if not value.members:
-        return Source.WRITTEN
-    # `{ name = "", zones = [] }` says no more than its members, and `{}` gains a null for each `optional(…)`.
-    sources = {_source_of_default(member) for member in value.members}
-    return next(source for source in Source if source in sources)
+def _state(module: Module, variable: str) -> str | None:
+    """Returns a variable's value for a message, None if it's long or may be secret, as any text in tfvars may."""
+    value = module.by_default.value(variable)
+    from_tfvars = module.declaration(tfvars_address(variable)) is not None
+    if not may_show(value, Detail.VALUE, from_tfvars=from_tfvars):
+        return None
+    text = shown(value, _WIDTH)
+    if text is None:
+        return None
+    if value.length == 0 or value.data == "":
+        return "empty"
+    if "…" in text:
+        return None  # It's cut off, or partly unknown.
+    reads_as_word = value.data in (None, True, False)  # That includes 0 and 1: "Fails when `var.n` is 0".
+    return text if reads_as_word else as_code(text)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
@@ -11,31 +10,26 @@ from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.messages import describe_catch
-from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.diagnose.shared_cause import SharedCause, cause_at
+from splat_ls.diagnose.value_source import tfvars_files
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.former_codes import former_codes, overlapping_codes
+from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
-from splat_ls.lint.violations import Reported, violations
+from splat_ls.lint.violations import violations
+from splat_ls.lint.worlds import Reported
 from splat_ls.lint.written_values import advice_only
-from splat_ls.module.declaration import called_name
+from splat_ls.module.declaration import called_name, is_constant, owner_address, tfvars_address
 from splat_ls.module.module import Module
+from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.semantic.splats import Splat
 from splat_ls.syntax.items import PlacedAttribute
+from splat_ls.syntax.literals import is_literal
 from splat_ls.text.span import Offset, Span
-
-_VARIABLE: Final = r"var\.[A-Za-z_][\w-]*"
-_STRING: Final = rf'"(?:[^"{{\\]|\{{{_VARIABLE}\}})*"'
-"""A string that only interpolates whole variables: `"web-${var.env}"`."""
-_LIST: Final = rf'\[(?:[\s,\d]|(?!"\$){_STRING})*\]'
-"""Numbers and strings in brackets, but not `["${var.ids}"]`."""
-_HEREDOC: Final = r"<<[^{]*"
-_TRIVIAL: Final = re.compile(
-    rf"\s*(?:\d+|true|false|null|\{{\}}|{_HEREDOC}|{_VARIABLE}|{_STRING}|{_LIST})\s*", re.ASCII
-)
 
 
 class Fixes(Enum):
@@ -125,16 +119,20 @@ def check_attribute(
     if wanted.within:
         found = [reported for reported in found if _span(reported.violation).touches(wanted.within)]
     # The finding in a called module is off, and no other rule stands in for it.
-    found = [reported for reported in found if reported.shape_code not in off - settings.unselected]
-    general = [reported for reported in found if not reported.is_of_written_value]
-    valid = valid_fixes(attribute, list(_with_wanted_fixes(general, wanted.fixes)), rules, wanted.depth)
-    findings = [_finding(reported, own, settings) for reported, own in zip(general, valid, strict=True)]
-    if written := [reported for reported in found if reported.is_of_written_value]:
-        with_values = written[0].violation.context.attribute
-        # These are always validated in full, because `advice_only` may drop the first.
-        valid = valid_fixes(with_values, list(_with_wanted_fixes(written, wanted.fixes)), rules)
-        for reported, own in zip(written, valid, strict=True):
-            findings.append(_finding(reported, list(advice_only(own, attribute)), settings))
+    found = [reported for reported in found if reported.called_code not in off - settings.unselected]
+
+    by_values: dict[AttributeContext, list[Reported]] = {}
+    for reported in found:
+        values = reported.violation.context.attribute if reported.takes_values_for_types else attribute
+        by_values.setdefault(values, []).append(reported)
+    findings = []
+    for values, group in by_values.items():
+        is_advice = group[0].takes_values_for_types
+        depth = Depth.FULL if is_advice else wanted.depth  # `advice_only` may drop the first fix.
+        valid = valid_fixes(values, list(_with_wanted_fixes(group, wanted.fixes)), rules, depth)
+        for reported, fixes in zip(group, valid, strict=True):
+            offered = list(advice_only(fixes, attribute)) if is_advice else fixes
+            findings.append(_finding(reported, offered, settings))
     # A finding of a rule that's on can still be off under a former code.
     return [finding for finding in findings if finding.severity is not Severity.OFF]
 
@@ -160,7 +158,7 @@ def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Fi
         reported.rule.code,
         _configured_severity(reported, former, settings),
         _span(violation),
-        _message(violation),
+        _message(reported),
         fixes=tuple(fix for fix in here if fix.applicability is not Applicability.GUESS),
         guesses=tuple(fix for fix in here if fix.applicability is Applicability.GUESS),
         fix_elsewhere=next((fix for fix in fixes if fix.local), None),
@@ -168,8 +166,8 @@ def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Fi
         topics=reported.rule.topics,
         assumes_defaults=reported.assumes_defaults,
         cause=violation.cause,
-        shape=violation.shape,
-        origin=violation.origin,
+        as_cause=_as_cause(reported),
+        origin=violation.origin or next(iter(violation.variables), None),
         anchor=violation.context.placed.start,
         former_codes=(*former, *overlapping_codes(violation)),
         unfinished_name_end=subject.unfinished_name_end if isinstance(subject, ErrorSite) else None,
@@ -178,22 +176,37 @@ def _finding(reported: Reported, fixes: Sequence[Fix], settings: Settings) -> Fi
 
 def _configured_severity(reported: Reported, former: Sequence[str], settings: Settings) -> Severity:
     """Returns the severity after the settings. One that hid the finding under a former code still does."""
-    if reported.rule.code in settings.rules:
-        return settings.rules[reported.rule.code]
-    for code in former:
-        if settings.rules.get(code) in (Severity.OFF, Severity.HINT) and code not in settings.unselected:
-            return settings.rules[code]
-    if reported.is_of_written_value and Severity.ERROR in map(settings.rules.get, former):
+    own = settings.rules.get(reported.rule.code)
+    earlier = [settings.rules[code] for code in former if code in settings.rules and code not in settings.unselected]
+    hiding = [severity for severity in earlier if severity in (Severity.OFF, Severity.HINT)]
+    if reported.world is World.CALL:  # Until lately, the setting of the former code was all that counted there.
+        return next(filter(None, (*hiding, own, *earlier)), reported.severity)
+    if own or hiding:
+        return own or hiding[0]
+    if reported.takes_values_for_types and Severity.ERROR in earlier:
         return Severity.ERROR  # A check that failed under the former code still does.
     return reported.severity
 
 
-def _message(violation: Violation) -> str:
-    """Returns a violation's message, and says so if `try` or `can` hides its failure."""
-    if violation.is_static or not violation.explains:
-        return violation.message
-    effect = describe_catch(ErrorSite(violation.context.attribute, violation.explains[0]))
-    return f"{violation.message} ({effect})" if effect else violation.message
+def _message(reported: Reported) -> Message:
+    violation = reported.violation
+    catch = None
+    if violation.explains and not violation.is_static:
+        catch = describe_catch(ErrorSite(violation.context.attribute, violation.explains[0]))
+    return Message(
+        violation.message,
+        condition=violation.condition,
+        catch=catch,
+        files=tfvars_files(violation.context.module, violation.variables),
+        defaults=violation.variables,
+        needs_arguments=reported.world is World.PLAN and not violation.variables,
+    )
+
+
+def _as_cause(reported: Reported) -> SharedCause | None:
+    violation = reported.violation
+    is_failure = reported.problem is not None or (reported.is_mistake and bool(violation.operations))
+    return cause_at(violation.context) if is_failure or violation.is_wrong_shape else None
 
 
 def _span(violation: Violation) -> Span:
@@ -205,21 +218,13 @@ def _span(violation: Violation) -> Span:
 
 
 def is_trivial(module: Module, placed: PlacedAttribute) -> bool:
-    """Returns whether an attribute can be skipped unparsed.
-
-    It skips types, literals and a plain `var.a`, which are left to `validate`, and strings of primitive variables.
-    """
+    """Returns whether an attribute is skipped unparsed. A literal of the wrong type is left to `validate`."""
     attribute = placed.attribute
-    if placed.blocks[-1].type in ("variable", "output") and attribute.name in ("type", "default"):
-        return "*" not in attribute.text  # These can't refer to anything.
+    if is_constant(placed):
+        in_tfvars = attribute.name == "type" and module.declaration(tfvars_address(owner_address(placed) or ""))
+        return not in_tfvars and "*" not in attribute.text
     if attribute.name in ("count", "for_each"):
         return False
     if (call := called_name(placed)) and module.child(call):
         return False  # `enabled = false` can make the module fail.
-    if not _TRIVIAL.fullmatch(attribute.text, attribute.value_start):
-        return False
-    is_in_dynamic = any(block.type == "dynamic" for block in placed.blocks)
-    if "${" not in attribute.text and not is_in_dynamic:
-        return True
-    # `"a-${var.list}"` fails, and in a `dynamic` block, `cidr = var.list` may stand for one element.
-    return all(module.value(variable).is_primitive for variable in re.findall(_VARIABLE, attribute.text))
+    return is_literal(attribute)

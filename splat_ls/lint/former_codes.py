@@ -1,6 +1,7 @@
 """The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
 
-When a change moves findings to another rule, add the case here. `scripts/compare.py` shows those that return.
+When a change moves findings to another rule, add a row to `_BY_WORLD` or a table like it. `scripts/compare.py` shows
+those that return. The cases in `_older_codes` are frozen: they describe releases, not today's rules.
 """
 
 from __future__ import annotations
@@ -9,14 +10,23 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
-from splat_ls.lint.rule import Violation
-from splat_ls.lint.violations import Reported
+from splat_ls.lint.rule import Topic, Violation
+from splat_ls.lint.worlds import Reported
+from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Tuple, has_splat
+
+_BY_WORLD: Final = {
+    # The world, and whether a value is missing there.
+    (World.PLAN, False): "fails-by-default",
+    (World.CALL, False): "type-mismatch",
+    (World.CALL, True): "fails-by-default",
+}
+"""The code that all such findings had before they got that of their rule."""
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
 _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
@@ -25,10 +35,30 @@ _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "ma
 
 def former_codes(reported: Reported) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
-    if reported.is_of_written_value:
-        yield "fails-by-default"
-    code = reported.rule.code
-    violation = reported.violation
+    lacks_value = reported.problem.lacks_value if reported.problem else Topic.INPUTS in reported.rule.topics
+    if code := _BY_WORLD.get((reported.world, lacks_value)):
+        yield code
+    yield from _older_codes(reported.rule.code, reported.violation)
+
+
+def overlapping_codes(violation: Violation) -> Iterator[str]:
+    """Yields the other rules that report the same failure if inference knows a little less, or a little more.
+
+    Any release can move a finding between them. That counts for comments and baselines, which name a line. But turning
+    `fails-by-default` off mustn't hide every failure.
+    """
+    attribute = violation.context.attribute
+    sites = [ErrorSite(attribute, failure) for failure in violation.explains]
+    if isinstance(violation.subject, ErrorSite):
+        sites = [violation.subject]
+    for site in sites:
+        if (by_default := site.recurs_in(attribute.by_default)) and by_default.is_certain:
+            yield "fails-by-default"
+        if (reference := block_reference(site.context)) and reference.key is site.step:
+            yield "wrong-instance-key"
+
+
+def _older_codes(code: str, violation: Violation) -> Iterator[str]:
     subject = violation.subject
     context = violation.context
     match subject:
@@ -55,23 +85,6 @@ def former_codes(reported: Reported) -> Iterator[str]:
             yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
         case Context() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
             yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
-
-
-def overlapping_codes(violation: Violation) -> Iterator[str]:
-    """Yields the other rules that report the same failure if inference knows a little less, or a little more.
-
-    Any release can move a finding between them. That counts for comments and baselines, which name a line. But turning
-    `fails-by-default` off mustn't hide every failure.
-    """
-    attribute = violation.context.attribute
-    sites = [ErrorSite(attribute, failure) for failure in violation.explains]
-    if isinstance(violation.subject, ErrorSite):
-        sites = [violation.subject]
-    for site in sites:
-        if (by_default := site.recurs_in(attribute.by_default)) and by_default.is_certain:
-            yield "fails-by-default"
-        if (reference := block_reference(site.context)) and reference.key is site.step:
-            yield "wrong-instance-key"
 
 
 def _codes_of_use(context: Context) -> Iterator[str]:

@@ -21,13 +21,13 @@ def uses_in(
 ) -> Iterator[Placed]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
-    A wrong shape counts as a use of itself, since it's the cause of failures in callers.
+    Any failure or wrong shape counts as a use of itself, since it's the cause of findings in callers.
     """
 
     def find(attribute: AttributeContext) -> list[Finding]:
         # The check of the file itself reports an attribute that can't be checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
-        uses = [replace(finding, cause=finding.cause or finding.shape) for finding in findings]
+        uses = [replace(finding, cause=finding.cause or finding.as_cause) for finding in findings]
         return [use.shifted(-attribute.placed.start) for use in uses if use.cause]  # A local can move in its block.
 
     file_module = module.for_file(tree)
@@ -46,10 +46,7 @@ def files_with_uses(cause: SharedCause, module: Module) -> Iterator[tuple[str, M
         return
     for path in module.files:
         yield path, module, cause
-    if cause.path is None:
-        return
-    for call in cause.calls:
-        child = module.child(call)
-        assert child  # The value has come from there.
-        module = child
-    yield cause.path, module, replace(cause, calls=(), path=None)
+    if cause.calls:
+        child = module.child(cause.calls[0])
+        assert child  # The value or the failure has come from there.
+        yield from files_with_uses(replace(cause, calls=cause.calls[1:]), child)

@@ -15,29 +15,30 @@ from splat_ls.lint.rule import Rule
 from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
+from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import upstream
 from splat_ls.syntax.nodes import Binary
 from splat_ls.text.span import Span
 
 
-class CalledShape(NamedTuple):
-    """A wrong shape in a called module, and the rule that reports it there."""
+class CalledCause(NamedTuple):
+    """A cause in a called module, and the rule that reports it there."""
 
     cause: SharedCause
     code: str
 
 
-def follows_from_wrong_shape(site: ErrorSite, attribute: AttributeContext, rules: Sequence[Rule]) -> bool:
-    """Returns whether a failure goes away once a wrong shape in its module is repaired.
-
-    `attribute` is inferred for any caller, as the rules see it, even if only the defaults cause the failure.
-    """
+def follows_from_wrong_shape(site: ErrorSite, rules: Sequence[Rule]) -> bool:
+    """Returns whether a failure goes away once a wrong shape in its module is repaired."""
+    if site.attribute.module.world is World.CALL:
+        return False  # The call has no other finding for it.
+    attribute = site.for_any_caller or site.attribute  # A shape that only a plan gets wrong may have no finding.
     parts = upstream(attribute.context_of(site.context.node))
     return any(_has_own_finding(part, rules) and is_repaired_by(site, part, ANY_VALUE) for part in parts)
 
 
-def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledShape | None:
+def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledCause | None:
     """Returns the `x[*]` of a map in a local module, if the failing value comes from there."""
     provenance = site.provenance
     if provenance is None or not provenance.calls:
@@ -45,18 +46,26 @@ def shape_in_called_module(site: ErrorSite, rules: Sequence[Rule]) -> CalledShap
     found = defining_attribute(site.attribute.module, provenance)
     if found is None or local_module(site.attribute.module, provenance.calls) is None:
         return None  # An installed module has no findings.
-    module, declaration, placed = found
+    module, _, placed = found
     shape = AttributeContext(module, placed).context_of(provenance.node)
     if shape.is_alone_in_brackets:
         shape = shape.outer.parent
     code = _reporting_rule(shape, rules)
     if code is None:
         return None
-    return CalledShape(replace(cause_at(shape), calls=provenance.calls, path=declaration.path), code)
+    return CalledCause(replace(cause_at(shape), calls=provenance.calls), code)
 
 
 def is_built_from_wrong_shape(context: Context, rules: Sequence[Rule]) -> bool:
     return any(_has_own_finding(part, rules) for part in upstream(context))
+
+
+def wrong_shape_in(context: Context, rules: Sequence[Rule]) -> CalledCause | None:
+    """Returns the wrong shape that a value is built from."""
+    for part in upstream(context):
+        if code := _reporting_rule(part, rules):
+            return CalledCause(cause_at(part), code)
+    return None
 
 
 def local_module(module: Module, calls: Sequence[str]) -> Module | None:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
+from enum import Enum
 from functools import cached_property
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from splat_ls.evaluate.inference import Inference
 from splat_ls.module.declaration import Declaration, tfvars_address
@@ -14,7 +15,29 @@ from splat_ls.module.known_instances import Instance
 from splat_ls.module.resolve import Resolver
 from splat_ls.module.variables import default_value, given_value, overridden_value, tfvars_value, variable_value
 from splat_ls.syntax.items import Attribute, Block, PlacedAttribute
-from splat_ls.value.value import Value
+from splat_ls.value.value import Value, object_value, tuple_value
+
+
+class World(Enum):
+    """Where the variables of a module get their values."""
+
+    ANY_CALLER = "nowhere: only their types are known"
+    PLAN = "from tfvars and defaults"
+    CALL = "from the arguments of a call, and defaults"
+
+
+class Entries(NamedTuple):
+    """Some members of the list or map that a call passes for a variable."""
+
+    variable: str
+    positions: tuple[int, ...]
+
+    def of(self, whole: Value) -> Value:
+        members = [whole.inherited(whole.members[position]) for position in self.positions]
+        if whole.names is None:
+            return tuple_value(members)
+        names = [whole.names[position] for position in self.positions]
+        return object_value(dict(zip(names, members, strict=True)))
 
 
 class _Caller(Protocol):
@@ -30,6 +53,8 @@ class CallSite:
     block: Block
     instance: Instance | None = None
     """Without one, the arguments cover all instances."""
+    only: Entries | None = None
+    """Leaves out the other entries of one argument."""
 
     @cached_property
     def arguments(self) -> Mapping[str, PlacedAttribute]:
@@ -43,7 +68,10 @@ class CallSite:
         argument = self.arguments[variable]
         if self.instance and self.instance.is_read_by(argument):
             return self.caller.instance_inference(argument, self.instance).value
-        return self.caller.inference(argument).value
+        value = self.caller.inference(argument).value
+        if self.only and self.only.variable == variable:
+            return self.only.of(value)
+        return value
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +88,14 @@ class Variant:
     """Attributes and their replacements."""
     test_file: tuple[Block, ...] = ()
     """The top-level blocks of the test file that's being checked."""
+
+    @property
+    def world(self) -> World:
+        if self.call:
+            return World.CALL
+        if self.is_plan and not self.test_file:  # A test can set any variable.
+            return World.PLAN
+        return World.ANY_CALLER
 
     def value_of(self, variable: Declaration, module: Resolver) -> Value:
         if not self.is_plan or variable.address in self.unknown_variables:

@@ -99,7 +99,7 @@ def test_a_fix_in_a_child_module_brings_out_a_finding_in_its_caller(splat_ls):
     child = 'locals {\n  m = { a = { id = "x" } }\n}\noutput "ids" {\n  value = local.m[*].id\n}\n'
     caller = 'module "m" {\n  source = "./m"\n}\nresource "terraform_data" "a" {\n  for_each = module.m.ids\n}\n'
     splat_ls.write({"main.tf": caller, "m/main.tf": child})
-    assert splat_ls("check main.tf").status == 0
+    assert "for-each-list" not in splat_ls("check main.tf").out
     assert splat_ls("fix --unsafe").out == "Fixed 2 findings in 2 files.\n"
     assert splat_ls("check").status == 0
 

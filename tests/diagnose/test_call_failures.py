@@ -55,7 +55,9 @@ def test_a_splat_for_an_untyped_variable(child, expected):
 
 
 def test_the_argument_is_not_blamed_for_a_mistake_of_the_module():
-    assert reported(files_with("locals { a = upper([var.subnet]) }")) is None
+    ((line, finding),) = findings_of(files_with("locals { a = upper([var.subnet]) }"))
+    assert CALLER.splitlines()[line] == '  source = "./m"'
+    assert finding.message == "The module's `local.a` fails: `upper` takes a string, not a list"
 
 
 @pytest.mark.parametrize("argument", ["[terraform_data.subnet[*].id]", "terraform_data.zone[*]"])

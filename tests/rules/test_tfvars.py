@@ -24,7 +24,7 @@ def test_placeholder_in_tfvars_is_no_default(condition):
 
 def test_message_names_the_tfvars_file():
     (finding,) = check(MODE % 'var.mode != ""')
-    assert finding.message == "Fails with the value of `var.mode` in terraform.tfvars"
+    assert finding.message == "With terraform.tfvars, `terraform_data.b` is empty"
 
 
 def test_empty_list_only_counts_if_tfvars_set_it():

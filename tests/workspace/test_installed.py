@@ -114,7 +114,7 @@ def test_a_deleted_copy_is_unknown(tmp_path):
 def test_a_local_module_uses_the_manifest_of_its_caller(tmp_path):
     write(tmp_path, {"main.tf": MISTAKE + call("./app"), "app/app.tf": MISTAKE + PASS_ON + call()})
     install(tmp_path, record(source="./app", folder="app"), record(key="net.net"))
-    assert sorted(findings(tmp_path)) == ["app.tf:1 unknown-attribute", *FOUND]
+    assert sorted(findings(tmp_path)) == ["app.tf:1 unknown-attribute", *FOUND, "main.tf:3 unknown-attribute"]
 
 
 def test_each_root_module_has_its_own_copies(tmp_path):

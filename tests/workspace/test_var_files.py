@@ -38,7 +38,7 @@ def test_the_last_file_wins_and_its_value_stays_secret(tmp_path, names, winner):
     write(tmp_path, {".splat-ls.toml": f"var-files = {json.dumps(names)}"})
     write(tmp_path / "app", {"main.tf": MAIN, **VALUES})
     printed = check(tmp_path)
-    assert f"Fails with the value of `var.mode` in {winner}" in printed
+    assert f"With {winner}, `terraform_data.a` is empty" in printed
     assert "hunter" not in printed
 
 

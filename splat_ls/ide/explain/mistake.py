@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.messages import describe
-from splat_ls.diagnose.null_defaults import may_splat_null
 from splat_ls.diagnose.phrases import as_clause, as_code
+from splat_ls.diagnose.value_policy import may_splat_null
 from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase

@@ -8,15 +8,18 @@ Safe fixes aren't validated, since they keep the value.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from enum import Enum
 from itertools import islice
 from typing import Final, NamedTuple
 
-from splat_ls.diagnose.error_site import error_sites
+from splat_ls.diagnose.call_failures import Evidence, failures_in_call
+from splat_ls.diagnose.default_errors import recurrence_without
+from splat_ls.diagnose.error_site import ErrorSite, error_sites
 from splat_ls.diagnose.phrases import attribute_name
 from splat_ls.diagnose.type_errors import is_intended
+from splat_ls.diagnose.value_policy import placeholders_for_fixes
 from splat_ls.fixes.fix import Applicability, CauseFix, Fix
 from splat_ls.fixes.place import with_place
 from splat_ls.lint.rule import Rule, Violation
@@ -27,7 +30,7 @@ from splat_ls.lint.violations import recognized
 from splat_ls.module.declaration import Repetition, owner_address
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.readers import affected_attributes, dependents
+from splat_ls.semantic.readers import affected_attributes
 from splat_ls.semantic.references import prefix
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import For, IndexStep, Traversal, has_splat
@@ -215,13 +218,16 @@ class _Validator:
         for reported in recognized(attribute, self._rules):
             if reported.is_mistake:
                 context = reported.violation.context.unwrapped
-                # In `for_each = toset(values(x)[*].port)`, numbers as keys are a second mistake.
-                is_about_keys = context.is_for_each and context.value().type.kind is Kind.SET
-                problems.append(_Problem(reported.rule.code, context, is_independent=is_about_keys))
-        problems += _failures(attribute, "any caller")
+                problems.append(_Problem(reported.rule.code, context, is_independent=_is_about_keys(context)))
+        problems += _failures(attribute, error_sites(attribute), "any caller")
         if uses_defaults:
-            problems += _failures(attribute.by_default, "defaults")
+            problems += _failures(attribute.by_default, _plan_sites(attribute), "defaults")
         return problems
+
+
+def _is_about_keys(context: Context) -> bool:
+    """In `for_each = toset(values(x)[*].port)`, numbers as keys are a second mistake."""
+    return context.is_for_each and context.value().type.kind is Kind.SET
 
 
 def _is_advice(fix: Fix) -> bool:
@@ -241,7 +247,16 @@ def _is_list_in_for_each(subject: Context) -> bool:
     return subject.value().type.kind in (Kind.LIST, Kind.TUPLE)
 
 
-def _failures(attribute: AttributeContext, variant: str) -> Iterator[_Problem]:
+def _plan_sites(attribute: AttributeContext) -> Iterator[ErrorSite]:
+    """Yields the failures in a plan, except those of placeholders: `element(var.ids, 0)` with `default = []`."""
+    module = attribute.module
+    for site in error_sites(attribute.by_default):
+        unknown = placeholders_for_fixes(site, module, [attribute.placed])
+        if not unknown or recurrence_without(unknown, site, module):
+            yield site
+
+
+def _failures(attribute: AttributeContext, sites: Iterable[ErrorSite], variant: str) -> Iterator[_Problem]:
     """Yields what would stop a plan, or probably would. `variant` keeps the failures of two inferences apart."""
     if attribute.placed.attribute.name == "condition" and attribute.inference.value.data is False:
         yield _Problem("false condition", attribute.root)
@@ -250,11 +265,12 @@ def _failures(attribute: AttributeContext, variant: str) -> Iterator[_Problem]:
             yield _Problem("index of a set", context)
         if _indexes_map_by_number(step, context.parent):
             yield _Problem("position in a map", context)
-    for site in error_sites(attribute):
+    for site in sites:
         failure = site.failure
         if failure.kind is FailureKind.UNLISTED or (failure.guard.is_caught and is_intended(site)):
             continue
-        yield _Problem((variant, failure.kind, failure.summary), site.context, is_independent=site.is_typo)
+        is_independent = site.is_typo or _is_about_keys(site.context)
+        yield _Problem((variant, failure.kind, failure.summary), site.context, is_independent=is_independent)
 
 
 def _indexes_probable_set(step: IndexStep, traversal: Context) -> bool:
@@ -281,14 +297,16 @@ def _indexes_map_by_number(step: IndexStep, traversal: Context) -> bool:
 
 
 def _failures_in_call(argument: AttributeContext) -> Counter[str]:
-    """Returns the uncaught failures of the attributes that read an argument in the module that it's passed to."""
-    called = argument.by_default.called
-    if called is None or argument.by_default.reach is Tristate.NO:
+    """Returns the failures in the module that an argument is passed to, and in those that it calls."""
+    if argument.by_default.reach is Tristate.NO:
         return Counter()
-    failures: Counter[str] = Counter()
-    for _, _, reader in dependents(called, argument.child_variable):
-        failures.update(failure.summary for failure in called.inference(reader).failures if not failure.guard.is_caught)
-    return failures
+    caller = argument.module
+    summaries: Counter[str] = Counter()
+    for failure in failures_in_call(argument.by_default, Evidence.WRONG_TYPE):
+        unknown = placeholders_for_fixes(failure.site, caller, attributes_in(argument.placed.blocks[0]))
+        if failure.recurs_from(caller.without_defaults(unknown)):
+            summaries[failure.site.failure.summary] += 1
+    return summaries
 
 
 def _section_distance(attribute: AttributeContext, other: PlacedAttribute) -> int | None:

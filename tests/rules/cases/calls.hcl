@@ -32,15 +32,18 @@ variable "on" { default = true }
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
 output "id" { value = terraform_data.this[0].id }
 
+### The module also fails with its default
 module "child" {
   source = "./child"
   n      = 0
+#>         ^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
 }
 #- child/main.tf
 variable "n" { default = 1 }
 resource "terraform_data" "this" { count = var.n > 1 ? 1 : 0 }
 output "id" { value = terraform_data.this[0].id }
 
+### A failure on purpose, or one that isn't certain
 module "child" {
   source = "./child"
   on     = false
@@ -104,7 +107,7 @@ output "id" { value = terraform_data.this[0].id }
 module "child" {
   source = "./child"
   ids    = terraform_data.three[*].id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `var.ids` has no `[5]`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `output.id` fail: `var.ids` has no `[5]`
 }
 #- child/main.tf
 variable "ids" {}
@@ -122,7 +125,7 @@ output "id" { value = upper(var.id) }
 module "child" {
   source = "./child"
   pool   = { ids = terraform_data.three[*].id, label = "" }
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: `pool["label"]` makes the module's `output.id` fail: `terraform_data.this` is empty
 }
 #- child/main.tf
 variable "pool" {}
@@ -206,15 +209,17 @@ output "first" { value = var.on ? var.zones[0] : "" }
 module "child" {
   source = "./child"
   on     = true
+#>         ^^^^ warning type-mismatch: This makes the module's `terraform_data.this` fail: `-` takes a number, not a bool
 }
 #- child/main.tf
 variable "on" { default = false }
 resource "terraform_data" "this" { count = 1 - var.on }
 
-### The module has a finding for it, whoever calls it
+### The module has a finding for it too, but may not be checked
 module "child" {
   source = "./child"
   names  = ["a"]
+#>         ^^^^^ warning map-splat: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it's a map, not a list
 }
 #- child/main.tf
 variable "names" { type = set(string) }
@@ -222,6 +227,7 @@ resource "terraform_data" "this" { for_each = var.names }
 output "ids" { value = [terraform_data.this[*].id, terraform_data.this.id] }
 
 module "child" { source = "./child" }
+#>                        ^^^^^^^^^ warning fails-by-default: Without `names`, the module's `output.count` fails: `var.names` is null
 #- child/main.tf
 variable "names" {
   type    = list(string)
@@ -232,6 +238,7 @@ output "count" { value = length(var.names) }
 ### A list for a variable without a type
 module "child" {
   source = "./child"
+#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
 }
@@ -315,6 +322,7 @@ output "id" { value = 1 }
 ### A fix has to work in the module
 module "child" {
   source = "./child"
+#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   ids    = terraform_data.site[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
@@ -404,6 +412,7 @@ module "remote" {
 ### Of two failures in one attribute, the second is the argument's
 module "child" {
   source = "./child"
+#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: can't insert a list into a string
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: can't insert a list into a string
 }
@@ -417,7 +426,7 @@ module "child" {
   on     = false
 }
 locals { a = module.child.this.id }
-#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the arguments of the module: `module.child.this` is null
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the arguments of the module, `module.child.this` is null
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
@@ -465,9 +474,10 @@ check "id" {
   assert { condition = terraform_data.this[0].id != "" }
 }
 
-### The module's own finding covers a variable with a type
+### The argument isn't to blame if the variable's type doesn't fit the module
 module "child" {
   source = "./child"
+#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   ids    = terraform_data.three[*].id
 }
 #- child/main.tf
@@ -491,7 +501,7 @@ module "child" {
   source = "./child"
   name   = "web"
   rules  = { a = { port = 80 }, b = { prot = 80 } }
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `terraform_data.rule` fail: in some instances, `each.value` has no `port`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `rules["b"]` makes the module's `terraform_data.rule` fail: in some instances, `each.value` has no `port`
 }
 #- child/main.tf
 variable "name" {}
@@ -567,8 +577,8 @@ output "first" { value = concat(var.zones, var.extra)[0] }
 module "child" {
   source = "./child"
   ids    = terraform_data.three[*].id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.last` fail: `var.ids` has no `[3]`
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.name` fail: `upper` takes a string, not a list
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `output.last` fail: `var.ids` has no `[3]`
 }
 #- child/main.tf
 variable "ids" {}
@@ -601,7 +611,7 @@ module "child" {
   source = "./child"
   create = true
   rules  = [{ prot = 80 }]
-#>         ^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `terraform_data.rule` fail: `merge({ open = true }, rule)` has no `port`
+#>         ^^^^^^^^^^^^^^^ warning unknown-attribute: This makes the module's `terraform_data.rule` fail: `merge({ open = true }, rule)` has no `port`
 }
 #- child/main.tf
 variable "create" { default = false }
@@ -615,7 +625,7 @@ resource "terraform_data" "rule" {
 module "child" {
   source  = "./child"
   entries = { token = join("", terraform_data.off[*].id) }
-#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.by_name` fail: `zipmap` takes one key for each value
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `output.by_name` fail: `zipmap` takes one key for each value
 }
 #- child/main.tf
 variable "entries" { type = map(string) }
@@ -648,7 +658,7 @@ variable "pool" { type = object({ disk = object({ size = optional(number) }) }) 
 
 ### A wrong type that no argument is sure to repair
 module "child" { source = "./child" }
-#>                        ^^^^^^^^^ warning type-mismatch: With the default of `env`, the module's `output.names` fails: the elements have no `name`
+#>                        ^^^^^^^^^ warning unknown-attribute: The module's `output.names` fails with the default of `env`: the elements have no `name`
 #- child/main.tf
 variable "env" { default = [] }
 output "names" { value = [for entry in concat([{ nmae = "A" }], var.env) : entry.name] }
@@ -678,3 +688,44 @@ resource "other_thing" "this" {
     content { name = var.nics[2] }
   }
 }
+
+### An output leaves a block of the caller without instances
+module "child" {
+  source = "./child"
+  on     = false
+}
+resource "terraform_data" "this" { count = module.child.size }
+locals { a = terraform_data.this[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the arguments of the module, `terraform_data.this` is empty
+#> manual: Use `try(terraform_data.this[0].id, null)`
+#- child/main.tf
+variable "on" {}
+output "size" { value = var.on ? 1 : 0 }
+
+### The module's own call is to blame
+module "child" {
+  source = "./child"
+#>         ^^^^^^^^^ information type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
+  id     = terraform_data.three[*].id
+}
+#- child/main.tf
+variable "id" {}
+module "inner" {
+  source = "./inner"
+  id     = [length(var.id)]
+}
+#- child/inner/main.tf
+variable "id" {}
+output "id" { value = upper(var.id) }
+
+### A switch only leads to a splat of the wrong type
+module "child" {
+  source = "./child"
+  plain  = false
+  ids    = terraform_data.three[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+}
+#- child/main.tf
+variable "plain" { default = true }
+variable "ids" {}
+output "id" { value = var.plain ? "" : upper(var.ids) }

@@ -87,7 +87,7 @@ locals { a = [for pool in var.pools : pool.name] }
 
 resource "terraform_data" "few" { count = length(var.names) }
 locals { a = terraform_data.few[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.names` is empty
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.names` is empty
 #> manual: Use `try(terraform_data.few[0].id, null)`
 #- terraform.tfvars
 names = []
@@ -152,7 +152,7 @@ module "child" {
   on     = false
 }
 locals { a = join(",", concat([module.child.id, "a"], ["b"])) }
-#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the arguments of the module: `concat([module.child.id, "a"], ["b"])` contains null
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the arguments of the module, `concat([module.child.id, "a"], ["b"])` contains null
 #- child/main.tf
 variable "on" {}
 resource "terraform_data" "this" { count = var.on ? 1 : 0 }
@@ -203,7 +203,7 @@ variable "n" {
 }
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.n` is 0
 #> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = 0
@@ -215,7 +215,7 @@ variable "n" {
 }
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.n` is 0
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.n` is 0
 #> manual: Use `try(terraform_data.this[0].id, null)`
 #- terraform.tfvars
 n = null

@@ -9,7 +9,7 @@ variable "pools" { default = { a = { disk = { size = 1 } }, b = { disk = null } 
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = each.value.disk.size
-#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: in some instances, `each.value.disk` is null
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in some instances, `each.value.disk` is null
 }
 
 variable "racks" { default = ["a", "b"] }
@@ -81,7 +81,7 @@ variable "pools" {
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = length(each.value.ips)
-#>                  ^^^^^^^^^^^^^^ warning fails-by-default: Fails with the default of `var.pools`: in some instances, `each.value.ips` is null
+#>                  ^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in some instances, `each.value.ips` is null
 }
 
 ### No fix suits both instances

@@ -57,14 +57,14 @@ output "id" {
 variable "subnets" {}
 locals {
   a = var.subnets[*].cidr
-#>    ^^^^^^^^^^^^^^^^^^^ warning map-splat: With its value in terraform.tfvars, `var.subnets` is an object, not a list
+#>    ^^^^^^^^^^^^^^^^^^^ warning map-splat: With terraform.tfvars, `var.subnets` is an object, not a list
 #> manual: Use `values(var.subnets)[*].cidr`
 #> manual: Use `[for o in var.subnets : o.cidr]`
 #> manual: Use `{ for k, o in var.subnets : k => o.cidr }` (keeps the keys)
   b = var.subnets.privat.cidr
-#>    ^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: With its value in terraform.tfvars, `var.subnets` has no `privat`
+#>    ^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: With terraform.tfvars, `var.subnets` has no `privat`
   c = [for subnet in var.subnets : subnet.cdir]
-#>                                 ^^^^^^^^^^^ warning unknown-attribute: With the value of `var.subnets` in terraform.tfvars, the elements have no `cdir`
+#>                                 ^^^^^^^^^^^ warning unknown-attribute: With terraform.tfvars, the elements have no `cdir`
 }
 #- terraform.tfvars
 subnets = { private = { cidr = "10.0.1.0/24" } }

@@ -1,0 +1,31 @@
+"""Tells a value that's absent from one of the wrong shape."""
+
+from __future__ import annotations
+
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.semantic.references import BlockReference, block_reference
+from splat_ls.value.failure import FailureKind
+
+
+def is_absence(site: ErrorSite) -> bool:
+    """Returns whether the failing value is null, empty or a missing instance."""
+    failure = site.failure
+    if failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site):
+        return True
+    return failure.kind is FailureKind.ELEMENT and failure.actual.length == 0
+
+
+def is_switched_off(site: ErrorSite) -> bool:
+    """Returns whether a failure is at a block without instances, or at an empty splat."""
+    is_empty_splat = site.failure.kind is FailureKind.EMPTY and site.provenance is not None
+    return is_empty_splat or missing_instance(site) is not None
+
+
+def missing_instance(site: ErrorSite) -> BlockReference | None:
+    """Returns the reference of a failure that reads an instance of a block that has none."""
+    actual = site.failure.actual
+    has_no_instances = actual.length == 0 or actual.is_null  # A block with `enabled = false` is null.
+    if not has_no_instances:
+        return None
+    reference = block_reference(site.context)
+    return reference if reference and reference.key is site.step else None

@@ -1,0 +1,58 @@
+"""The parts of a finding's message, and the one place where they become a sentence."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from splat_ls.diagnose.phrases import as_clause, as_code
+
+
+@dataclass(frozen=True, slots=True)
+class Message:
+    """A rule gives the `reason` and the `condition`. The world of the failure gives its sources."""
+
+    reason: str
+    condition: str = ""
+    catch: str | None = None
+    """What `try` or `can` makes of the failure."""
+    files: tuple[str, ...] = ()
+    """The tfvars files that it fails with."""
+    defaults: tuple[str, ...] = ()
+    """The variables whose defaults it fails with. They're only named if there are no files, and no condition."""
+    needs_arguments: bool = False
+    """Whether it fails with the outputs that a called module has for its arguments."""
+
+    def __str__(self) -> str:
+        source = self._source
+        if not self.condition:
+            sentence = f"With {source}, {as_clause(self.reason)}" if source else self.reason
+        else:
+            sentence = f"With {source}, this fails because" if source else "Fails when"
+            sentence += f" {self.condition}"
+            if self.reason:
+                sentence += f": {as_clause(self.reason)}"
+        return f"{sentence} ({self.catch})" if self.catch else sentence
+
+    @property
+    def _source(self) -> str | None:
+        if self.files:
+            return _listed(self.files)
+        if self.condition:
+            return None
+        match [as_code(variable) for variable in self.defaults]:
+            case []:
+                return "the arguments of the module" if self.needs_arguments else None
+            case [name] if self.reason.startswith(name):
+                return "its default"  # "With its default, `var.subnets` is a map, not a list"
+            case [name]:
+                return f"the default of {name}"
+            case names:
+                return f"the defaults of {' and '.join(names)}"
+
+
+def _listed(files: tuple[str, ...]) -> str:
+    """Names up to three files, so that the message fits on a line."""
+    *others, last = files
+    if len(files) > 3:
+        return f"{files[0]}, {files[1]} and {len(files) - 2} more"
+    return f"{', '.join(others)} and {last}" if others else last

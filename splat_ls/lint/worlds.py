@@ -1,0 +1,119 @@
+"""Adds what the world of a failure contributes to a rule's violation.
+
+    World         Finding at                  Names                      At most    Fixes
+    any caller    the failure                                            error      as validated
+    plan          the failure                 the file, or the default   warning    for a shape, only advice
+    call          the argument, with a note   the block, and the file    warning *  none
+
+* It's an error if a splat has the wrong type for any input, and only information if the module fails for any caller
+  and reports that itself.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from splat_ls.diagnose.absence import is_absence
+from splat_ls.diagnose.blame import failing_entry
+from splat_ls.diagnose.call_problems import CallProblem, is_wrong_splat_for_any_input, without_placeholders
+from splat_ls.diagnose.default_errors import deciding_variables
+from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.diagnose.phrases import as_clause, as_code
+from splat_ls.diagnose.value_source import reads_only_defaults, tfvars_files
+from splat_ls.lint.rule import Rule, Topic, Violation
+from splat_ls.lint.settings import Severity
+from splat_ls.lint.wrong_shapes import CalledCause
+from splat_ls.module.module import Module
+from splat_ls.module.variant import World
+from splat_ls.semantic.context import AttributeContext
+
+
+@dataclass(frozen=True, slots=True)
+class Reported:
+    """A violation with its rule, its world, and the severity that's left to it."""
+
+    rule: Rule
+    violation: Violation
+    severity: Severity
+    world: World = World.ANY_CALLER
+    problem: CallProblem | None = None
+    """At a call, the failure in the called module."""
+    called_code: str | None = None
+    """If its cause has a finding in a called module, the rule that reports that."""
+
+    @property
+    def is_mistake(self) -> bool:
+        return self.severity.reaches(Severity.WARNING)
+
+    @property
+    def takes_values_for_types(self) -> bool:
+        """Whether it's about the shape of a default or a value in tfvars. Its context then has those values."""
+        return self.world is World.PLAN and Topic.INPUTS not in self.rule.topics
+
+    @property
+    def assumes_defaults(self) -> bool:
+        """Whether it's about the values of a plan, and those only come from defaults."""
+        if self.world is not World.PLAN and Topic.INPUTS not in self.rule.topics:
+            return False
+        return reads_only_defaults(self.violation.context.attribute)
+
+
+def in_plan(reported: Reported, site: ErrorSite) -> Reported:
+    """Adapts the violation for a failure that only defaults and tfvars cause. Another plan may work."""
+    assert site.for_any_caller
+    variables = tuple(deciding_variables(site, site.for_any_caller.module))
+    violation = replace(reported.violation, variables=variables)
+    return replace(reported, violation=violation, severity=Severity.WARNING, world=World.PLAN)
+
+
+def at_argument(
+    reported: Reported, problem: CallProblem, argument: AttributeContext, in_module: CalledCause | None
+) -> Reported:
+    """Moves the violation for a failure in a called module to the call. It has no fixes: the module may be wrong.
+
+    A finding `in_module` doesn't replace it, since that module may not be checked. But what hides that hides this.
+    """
+    caller = argument.module
+    inner = reported.violation
+    variables = set()
+    if problem.failure.recurs_from(caller) is None:
+        variables = {name for name in caller.variables_read(argument.placed) if tfvars_files(caller, [name])}
+    violation = Violation(
+        argument.root,
+        f"{_what_fails(problem, argument)}: {as_clause(inner.message or inner.condition)}",
+        origin=problem.failure.attribute.code_of(inner.context.node),
+        span=argument.root.short_span,
+        cause=in_module.cause if in_module else None,
+        variables=tuple(sorted(variables)),
+    )
+    if in_module and _fails_for_any_caller(problem, caller):
+        severity = Severity.INFORMATION
+    elif is_wrong_splat_for_any_input(problem, argument):
+        severity = Severity.ERROR
+    else:
+        severity = Severity.WARNING
+    called_code = in_module.code if in_module else None
+    return Reported(reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code)
+
+
+def _fails_for_any_caller(problem: CallProblem, caller: Module) -> bool:
+    failure = problem.failure
+    return problem.variable is None or failure.site.recurs_in(failure.attribute.for_any_caller(caller)) is not None
+
+
+def _what_fails(problem: CallProblem, argument: AttributeContext) -> str:
+    failure = problem.failure
+    address = as_code(failure.attribute.in_called_module.address)
+    caller = argument.module
+    if problem.variable is None or _fails_for_any_caller(problem, caller):
+        return f"The module's {address} fails"
+    if problem.variable != problem.argument and is_absence(failure.site):
+        return f"Without {as_code(problem.variable)}, the module's {address} fails"
+    if problem.variable != problem.argument:  # Another value may fail, too: `concat([{ nmae = "a" }], var.env)`.
+        return f"The module's {address} fails with the default of {as_code(problem.variable)}"
+
+    entry = None
+    if not tfvars_files(caller, caller.variables_read(argument.placed)):  # Even the keys in tfvars may be secret.
+        entry = failing_entry(failure, AttributeContext(without_placeholders(failure, caller), argument.placed))
+    culprit = as_code(problem.variable + entry) if entry else "This"
+    return f"{culprit} makes the module's {address} fail"

@@ -1,0 +1,116 @@
+"""A call that fails has a finding, whether or not the called module is checked."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+CALL = 'module "m" {\n  source = "./m"\n  %s\n}\n'
+SWITCH = """\
+variable "on" { default = false }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+output "a" { value = terraform_data.a[0].id }%s
+"""
+TYPO = """\
+locals { hosts = [{ name = "a" }] }
+resource "terraform_data" "a" {
+  input = local.hosts[*].nmae%s
+}
+"""
+WRAPPER = 'module "m" {\n  source = "./m"\n  on = false%s\n}\n'
+
+
+def found(splat_ls, options=""):
+    findings = json.loads(splat_ls(f"check --format json {options}").out)
+    return [(finding["severity"], finding["code"], finding["message"]) for finding in findings]
+
+
+def test_a_module_that_fails_with_its_defaults(splat_ls):
+    splat_ls.write({"main.tf": CALL % "", "m/main.tf": SWITCH % ""})
+    message = "Without `on`, the module's `output.a` fails: `terraform_data.a` is empty"
+    assert found(splat_ls, "main.tf") == [("warning", "fails-by-default", message)]
+    assert "note: The module fails at m/main.tf:3:22" in splat_ls("check main.tf").out
+
+
+def test_a_module_that_fails_for_any_caller(splat_ls):
+    splat_ls.write({"main.tf": CALL % "", "m/main.tf": TYPO % ""})
+    message = "The module's `terraform_data.a` fails: the elements have no `nmae`"
+    assert found(splat_ls, "main.tf") == [("information", "unknown-attribute", message)]
+
+
+@pytest.mark.parametrize(
+    ("child", "code"), [(SWITCH, "fails-by-default"), (TYPO, "unknown-attribute"), (WRAPPER, "fails-by-default")]
+)
+def test_whatever_hides_the_finding_in_the_module_hides_that_at_the_call(splat_ls, child, code):
+    splat_ls.write({"main.tf": CALL % "", "m/main.tf": child % "", "m/m/main.tf": SWITCH.replace("false", "true") % ""})
+    assert splat_ls("check main.tf").status == 1
+    assert splat_ls(f"check main.tf --ignore {code}").status == 0
+    splat_ls("check m --baseline b.json")
+    assert splat_ls("check main.tf --baseline b.json").status == 0
+    for comment in (f" # splat-ls: ignore[{code}]", " # splat-ls: ignore-file"):
+        splat_ls.write({"m/main.tf": child % comment})
+        assert splat_ls("check").status == 0
+
+
+def test_an_ignored_finding_in_the_module_hides_no_other_failure(splat_ls):
+    child = (
+        TYPO % " # splat-ls: ignore" + 'variable "name" { default = null }\noutput "b" { value = upper(var.name) }\n'
+    )
+    splat_ls.write({"main.tf": CALL % "", "m/main.tf": child})
+    assert [code for _, code, _ in found(splat_ls)] == ["fails-by-default"]
+
+
+MOVED = [
+    ('v = { a = { id = "a" } }', "var.v[*].id", "type-mismatch", "map-splat"),
+    ('v = [{ di = "a" }]', "var.v[*].id", "type-mismatch", "unknown-attribute"),
+    ('v = [{ id = "a" }][*].id', "var.v[1]", "fails-by-default", "type-mismatch"),
+    ("v = true ? null : tolist([{ id = 1 }])", "var.v[*].id", "fails-by-default", "nullable-list-splat"),
+]
+
+
+@pytest.mark.parametrize(("argument", "use", "former", "current"), MOVED)
+def test_what_hid_a_finding_under_its_former_code_still_does(splat_ls, argument, use, former, current):
+    child = f'variable "v" {{}}\noutput "o" {{ value = {use} }}\n'
+    splat_ls.write({"main.tf": CALL % f"{argument} # splat-ls: ignore[{former}]", "m/main.tf": child})
+    assert found(splat_ls) == []
+
+    splat_ls.write({"main.tf": CALL % argument, "old.json": json.dumps([["main.tf", former, argument, 0]])})
+    assert [code for _, code, _ in found(splat_ls)] == [current]
+    assert [code for _, code, _ in found(splat_ls, f"--select {current}")] == [current]
+    assert found(splat_ls, "--baseline old.json") == []
+    assert found(splat_ls, f"--ignore {former}") == []
+    splat_ls.write({".splat-ls.toml": f'[rules]\n{former} = "off"\n{current} = "error"\n'})
+    assert found(splat_ls) == []
+    for severity in ("error", "information"):
+        splat_ls.write({".splat-ls.toml": f'[rules]\n{former} = "{severity}"\n'})
+        assert [found_severity for found_severity, _, _ in found(splat_ls)] == [severity]
+
+
+RULES = 'variable "v" { %s }\noutput "o" { value = [for rule in var.v : rule.port] }\n'
+
+
+@pytest.mark.parametrize(
+    ("argument", "options", "subject"),
+    [
+        ("v = { web = { port = 80 }, db = { prot = 5432 }, dns = { prot = 53 } }", "", '`v["db"]` makes'),
+        ("v = [{ port = 80 }, { prot = 5432 }]", "", "`v[1]` makes"),
+        ("v = [{ prot = 80 }, { prot = 5432 }]", "", "This makes"),
+        ("v = { web = { port = 80 }, db = { prot = 5432 } }", "sensitive = true", "This makes"),
+        ("v = var.from_tfvars", "", "With terraform.tfvars, this makes"),
+    ],
+)
+def test_the_entry_to_blame_is_named_unless_it_may_be_secret(splat_ls, argument, options, subject):
+    tfvars = "from_tfvars = { web = { port = 80 }, db = { prot = 5432 } }\n"
+    caller = CALL % argument + 'variable "from_tfvars" {}\n'
+    splat_ls.write({"main.tf": caller, "terraform.tfvars": tfvars, "m/main.tf": RULES % options})
+    ((_, _, message),) = found(splat_ls)
+    assert message.startswith(f"{subject} the module's `output.o` fail: ")
+
+
+def test_an_entry_that_refers_to_a_later_one_is_not_to_blame(splat_ls):
+    argument = 'v = { a = { peer = "b" }, b = { peer = "b" }, c = { peer = "d" } }'
+    child = 'variable "v" {}\noutput "o" { value = [for net in var.v : var.v[net.peer]] }\n'
+    splat_ls.write({"main.tf": CALL % argument, "m/main.tf": child})
+    ((_, _, message),) = found(splat_ls)
+    assert message.startswith('`v["c"]` makes')
