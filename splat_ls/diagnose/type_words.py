@@ -29,6 +29,8 @@ def _nouns(type_: Type) -> list[str]:
     """People call a tuple a list, and an object with arbitrary keys a map."""
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
         return [str(type_.kind.value)]
+    if type_.kinds == MAPS | {Kind.SET}:
+        return ["map", "set"]  # `for_each` takes no list.
     return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
 
 

@@ -168,6 +168,8 @@ def _parts(context: Context, type_: Type) -> list[tuple[Expression, Type]]:
         case Call(name=name, arguments=(nested,)) if has_trait(name, Trait.FLATTENS):
             # Each object is at one of these depths: `flatten([{ … }, [for … : { … }]])`.
             return [(nested, _in_lists(type_, depth)) for depth in range(_MAX_NESTING)]
+        case Call() if type_.kind is Kind.TUPLE:
+            return []  # In `concat([{ a = 1 }], [{ b = 2 }])`, the positions change.
         case Call(name="values", arguments=(mapping,)):
             return [(mapping, Type(Kind.MAP, type_.element))]
         case Call(name=name, arguments=(*first, last), expand=expand) if has_trait(name, Trait.KEEPS_ELEMENTS):

@@ -1,0 +1,116 @@
+### An argument has to convert to its variable's type
+module "child" {
+  source = "./child"
+  v      = { web = { port = 80, hosts = ["a"] }, db = { port = 5432 } }
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `v` takes elements of one type
+}
+#- child/main.tf
+variable "v" { type = map(any) }
+
+module "child" {
+  source = "./child"
+  v      = [{ port = 80, host = "a" }, { port = 5432 }]
+}
+#- child/main.tf
+variable "v" { type = list(any) }
+
+module "child" {
+  source = "./child"
+  v      = concat([{ a = "x" }], [{ b = "y" }])
+}
+#- child/main.tf
+variable "v" { type = tuple([object({ a = string }), object({ b = string, c = optional(string) })]) }
+
+### So does a value in tfvars, but its text may stand for anything
+variable "v" { type = list(object({ name = string, port = number })) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` takes a list, not an object
+#- terraform.tfvars
+v = { secret = { name = "a", port = 1 } }
+
+variable "v" { type = map(object({ name = string, ports = list(number) })) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` needs `ports` to be a list, not a number
+#- terraform.tfvars
+v = { secret = { name = "a", ports = 1 } }
+
+variable "v" { type = object({ port = number, on = bool, zone = optional(string) }) }
+#- terraform.tfvars
+v = { port = "<fill in>", on = "<true or false>" }
+
+### A `validation` that crashes
+module "child" {
+  source = "./child"
+  v      = [{ name = "ping" }]
+#>         ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `var.v` fail: `rule.ports` is null
+}
+#- child/main.tf
+variable "v" {
+  type = list(object({ name = string, ports = optional(list(number)) }))
+  validation {
+    condition     = alltrue([for rule in var.v : length(rule.ports) <= 10])
+    error_message = "Too many ports."
+  }
+}
+
+### With `nullable = false`, each instance that passes null gets the default
+module "child" {
+  source   = "./child"
+  for_each = { web = { on = null }, db = { on = false } }
+  on       = each.value.on
+}
+locals { a = module.child["web"].ids[0] }
+#- child/main.tf
+variable "on" {
+  type     = bool
+  default  = true
+  nullable = (false)
+}
+resource "terraform_data" "log" { count = var.on ? 1 : 0 }
+output "ids" { value = terraform_data.log[*].id }
+
+### An override of `type` keeps the defaults of `optional`
+variable "v" { type = object({ zones = optional(list(string), ["a"]) }) }
+locals { a = var.v.zones[0] }
+#- override.tf
+variable "v" { type = object({ zones = optional(list(string)) }) }
+#- terraform.tfvars
+v = {}
+
+### A fix has to work two calls deep
+module "child" {
+  source = "./child"
+  v      = terraform_data.sorted[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> manual: Use `{ for k, o in terraform_data.sorted : k => o.id }` (keeps the keys)
+}
+#- child/main.tf
+variable "v" {}
+module "inner" {
+  source = "./inner"
+  v      = var.v
+}
+#- child/inner/main.tf
+variable "v" {}
+resource "terraform_data" "node" { for_each = var.v }
+
+### A placeholder doesn't count against a fix
+variable "v" {
+  type    = map(object({ id = string }))
+  default = {}
+}
+locals { a = element(var.v[*].id, 0) }
+#>                   ^^^^^^^^^^^ warning map-splat: `var.v` is a map, not a list
+#> unsafe: Use `values(var.v)[*].id`
+#> update: Use `[for o in var.v : o.id]`
+
+### Text is no placeholder for a number if a splat has picked it
+variable "v" { default = [{ name = "a", port = 80 }] }
+locals { a = one(var.v[*].name) + 1 }
+#>           ^^^^^^^^^^^^^^^^^^ warning type-mismatch: With the default of `var.v`, `+` can't join strings
+
+### A `for_each` that works today may rely on the nesting
+locals { nested = [terraform_data.three[*].id] }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> update: Use `terraform_data.three[*].id` (without the brackets)
+resource "terraform_data" "this" {
+  for_each = { ids = local.nested }
+}
