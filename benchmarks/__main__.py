@@ -23,7 +23,9 @@ def main() -> None:
         if not options.compare:
             generated = folder / "generated" / "main.tf"
             inputs.one_file(generated.parent, lines=round(50_000 * scale))
-            files = [path.resolve() for path in (options.file, generated) if path]
+            deployed = folder / "six-environments" / "main.tf"
+            inputs.with_environments(deployed.parent, lines=round(3000 * scale), environments=6)
+            files = [path.resolve() for path in (options.file, deployed, generated) if path]
             _print_table(server.typing(files, scale))
             _print_table(with_findings.waits(folder / "findings", scale, options.other_version))
             if options.callers:
@@ -32,6 +34,7 @@ def main() -> None:
             elif options.smoke:
                 _print_table(server.callers(generated, generated.parent, scale))
             _print_table(check.growth(folder / "growth", scale))
+            _print_table(check.environments(folder / "environments", scale))
         if options.compare or options.smoke:
             _print_table(comparison.compare(folder / "comparison", limit=1 if options.smoke else None))
 

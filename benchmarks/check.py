@@ -53,6 +53,16 @@ def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
         yield name, f"{size:,}", _cost(tenth), _cost(whole), f"{whole.cpu_seconds / tenth.cpu_seconds:.1f}x"
 
 
+def environments(folder: Path, scale: float) -> Iterator[Sequence[str]]:
+    yield "Environments", "`check`", "Against none"
+    costs = {}
+    for count in (0, 1, 5, 6, 50):
+        root = folder / str(count)
+        inputs.with_environments(root, lines=round(3000 * scale), environments=count)
+        costs[count] = run([*SPLAT_LS, "check", "--jobs", "1"], root, statuses=(1,))
+        yield str(count), _cost(costs[count]), f"{costs[count].cpu_seconds / costs[0].cpu_seconds:.1f}x"
+
+
 def _time_tflint(folder: Path, modules: int) -> tuple[str, str]:
     """Returns the cells for tflint's CPU time and for the folders where it fails."""
     # The repository's own settings may need plugins that aren't installed.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 MODULE_LINES = 1000
@@ -17,6 +18,26 @@ def one_file(folder: Path, lines: int) -> None:
 def many_modules(folder: Path, lines: int) -> None:
     for number in range(lines // MODULE_LINES):
         one_file(folder / str(number), MODULE_LINES)
+
+
+def with_environments(folder: Path, lines: int, environments: int) -> None:
+    """Like `one_file`. Each environment gives every variable a value of its own, so none can share a plan."""
+    one_file(folder, lines)
+    stages = re.findall(r'variable "subnets_(\w+)"', (folder / "main.tf").read_text("utf-8"))
+    shared = {"prefix": "string", "size": "number", "tags": "map(string)", "vpc_id": "string"}
+    variables = "".join(f'variable "{name}" {{ type = {type_} }}\n' for name, type_ in shared.items())
+    (folder / "variables.tf").write_text(variables, "utf-8")
+    for number in range(environments):
+        values = [
+            f'prefix = "e{number}"',
+            f"size = {number}",
+            f'tags = {{ Env = "e{number}" }}',
+            f'vpc_id = "{number}"',
+        ]
+        for stage in stages:
+            values.append(f'subnets_{stage} = {{ a = {{ cidr = "10.{number}.0.0/24" }} }}')
+            values.append(f'disks_{stage} = [{{ device = "sdb", size = {number + 8} }}]')
+        (folder / f"e{number}.tfvars").write_text("\n".join(values) + "\n", "utf-8")
 
 
 def findings_with_readers(folder: Path, findings: int) -> None:

@@ -23,7 +23,7 @@ def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Itera
         if not any(PurePath(settings_file).is_relative_to(folder) for folder in folders):
             continue
         settings = linter.workspace.settings(os.path.join(modules[0], ""))
-        for name in settings.var_files:
+        for name in settings.var_files or ():
             if not any(os.path.lexists(os.path.join(module, name)) for module in modules):
                 linter.problems.warn(f"`var-files` lists `{name}`, but no checked module has that file", settings_file)
 

@@ -19,7 +19,7 @@ from enum import IntEnum
 from splat_ls.diagnose.absence import is_switched_off
 from splat_ls.diagnose.error_site import ErrorSite, failures_at
 from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.module.declaration import Declaration, environment_address, tfvars_address
+from splat_ls.module.declaration import Declaration, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.module.variables import fitting_value
 from splat_ls.semantic.definitions import binding_iteration
@@ -85,12 +85,9 @@ def may_splat_null(splat: Splat) -> bool:
         return False
     if any(failure.operand is splat.star and failure.is_certain for failure in context.attribute.failures):
         return True  # It fails in this world, whatever the conditions around the splat test.
-    if _is_set_by_environment(context.module, source.origin or ""):
-        return False
     in_plan = [failure for failure in failures_at(context) if failure.operand is splat.star]
-    is_in_tfvars = context.module.declaration(tfvars_address(source.origin or "")) is not None
-    if is_in_tfvars and all(failure.is_certain for failure in in_plan):
-        return False  # The plan works, or it gets a finding that names the file.
+    if context.module.is_in_tfvars(source.origin or "") and all(failure.is_certain for failure in in_plan):
+        return False  # Each plan works, or gets a finding that names its file.
     return source.null is Nullness.DEFAULT and not _is_tested(splat)
 
 
@@ -138,16 +135,7 @@ def _variables_below(weakest: _Source, module: Module, readers: Iterable[PlacedA
 def _source_of(module: Module, variable: str) -> _Source:
     if module.declaration(tfvars_address(variable)):
         return _Source.WRITTEN
-    if _is_set_by_environment(module, variable):
-        return _Source.PLACEHOLDER
     return _source_of_default(module.by_default.value(variable))
-
-
-def _is_set_by_environment(module: Module, variable: str) -> bool:
-    """Returns whether a variable is set in a file such as `envs/prod.tfvars`, and in none that every plan loads."""
-    if module.declaration(tfvars_address(variable)):
-        return False
-    return module.declaration(environment_address(variable)) is not None
 
 
 def _source_of_default(value: Value) -> _Source:

@@ -22,8 +22,8 @@ def tfvars_files(module: Module, variables: Iterable[str]) -> tuple[str, ...]:
     for variable in variables:
         given = module.declaration(tfvars_address(variable))
         declared = module.declaration(variable)
-        if given is None or declared is None:
-            continue
+        if given is None or declared is None or not given.arguments:
+            continue  # Without arguments, the file only may set it.
         path = PurePath(given.path)
         folder = os.path.dirname(declared.path)
         names.add(path.relative_to(folder).as_posix() if path.is_relative_to(folder) else path.name)

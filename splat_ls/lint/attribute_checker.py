@@ -13,6 +13,7 @@ from splat_ls.diagnose.messages import describe_catch
 from splat_ls.diagnose.shared_cause import SharedCause, cause_at
 from splat_ls.diagnose.value_source import tfvars_files
 from splat_ls.fixes.fix import Applicability, Fix
+from splat_ls.lint.each_environment import in_each_environment
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.former_codes import former_codes, overlapping_codes
 from splat_ls.lint.message import Message
@@ -22,7 +23,7 @@ from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
 from splat_ls.lint.violations import violations
 from splat_ls.lint.worlds import Reported
 from splat_ls.lint.written_values import advice_only
-from splat_ls.module.declaration import called_name, is_constant, owner_address, tfvars_address
+from splat_ls.module.declaration import called_name, is_constant, owner_address
 from splat_ls.module.module import Module
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
@@ -77,12 +78,17 @@ def check_guarded(
             return [], None
         if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:  # The engines still parse it.
             return [], None
-        attribute = AttributeContext.of(module, placed)
-        if wanted == FOR_MESSAGES:
-            findings = advised_findings(attribute, rules, settings)
-        else:
-            findings = check_attribute(attribute, rules, settings, wanted)
-        if attribute.inference.is_truncated:
+        is_truncated = False
+
+        def check(attribute: AttributeContext) -> list[Finding]:
+            nonlocal is_truncated
+            is_truncated |= attribute.inference.is_truncated
+            if wanted == FOR_MESSAGES:
+                return advised_findings(attribute, rules, settings)
+            return check_attribute(attribute, rules, settings, wanted)
+
+        findings = in_each_environment(AttributeContext.of(module, placed), check, rules, wanted.depth)
+        if is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
         return findings, None
@@ -221,7 +227,7 @@ def is_trivial(module: Module, placed: PlacedAttribute) -> bool:
     """Returns whether an attribute is skipped unparsed. A literal of the wrong type is left to `validate`."""
     attribute = placed.attribute
     if is_constant(placed):
-        in_tfvars = attribute.name == "type" and module.declaration(tfvars_address(owner_address(placed) or ""))
+        in_tfvars = attribute.name == "type" and module.is_in_tfvars(owner_address(placed) or "")
         return not in_tfvars and "*" not in attribute.text
     if attribute.name in ("count", "for_each"):
         return False

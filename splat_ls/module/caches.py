@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias, cast
 from weakref import WeakValueDictionary
 
+from splat_ls.module.environments import ENVIRONMENTS
 from splat_ls.module.queries import QueryCache
 from splat_ls.module.shared_calls import SharedCalls
 
@@ -26,6 +27,8 @@ class Caches:
     inputs: QueryCache = field(default_factory=QueryCache)
     """It has a tracker of its own, so that asking about a cycle doesn't make a result depend on one."""
     calls: SharedCalls = field(default_factory=SharedCalls)
+    environments: dict[str, Caches] = field(default_factory=dict)
+    """By name. They only hold the results that read a value of that environment."""
 
     @classmethod
     def empty(cls) -> Caches:
@@ -38,6 +41,12 @@ class Caches:
         caches.own.entries = self.own.surviving(changed)
         caches.by_default.entries = self.by_default.surviving(changed)
         caches.inputs.entries = self.inputs.surviving(changed)
+        if ENVIRONMENTS not in changed:
+            for name, old in self.environments.items():
+                own = QueryCache(entries=old.own.surviving(changed))
+                caches.environments[name] = Caches(
+                    own, by_default=QueryCache(entries=old.by_default.surviving(changed))
+                )
         if any(address.startswith("terraform.") for address in changed):
             return caches  # No reference leads to `required_providers`, but the types of resources depend on it.
 
@@ -55,9 +64,18 @@ class Caches:
     def for_call(self, key: Hashable, child: Caches) -> Caches:
         return replace(self.for_plan(self.own.nested(key)), inputs=child.inputs, calls=child.calls)
 
-    def overlay(self, stale: AbstractSet[str]) -> Caches:
+    def for_environment(self, name: str, addresses: AbstractSet[str]) -> Caches:
+        """Returns the caches for the variant in which an environment sets some addresses."""
+        caches = replace(self.overlay(stale=addresses, shares=True), inputs=self.inputs)
+        if kept := self.environments.get(name):
+            caches.own.entries = kept.own.entries
+            caches.by_default.entries = kept.by_default.entries
+        self.environments[name] = caches
+        return caches
+
+    def overlay(self, stale: AbstractSet[str], *, shares: bool = False) -> Caches:
         """Returns the caches for a variant in which some declarations differ."""
-        own = self.own.overlay(stale)
+        own = self.own.overlay(stale, shares=shares)
         # As in the module itself, a plan reuses the variant's results that no default affects.
-        by_default = self.by_default.overlay(stale, fallback=own.overlay(stale={DEFAULTS}))
+        by_default = self.by_default.overlay(stale, fallback=own.overlay(stale={DEFAULTS}), shares=shares)
         return Caches(own, by_default, calls=self.calls)

@@ -22,12 +22,9 @@ class ReadError(NamedTuple):
 class DataTree(Tree):
     """It keeps the file's own text, to tell when it changes. So it can't be edited, and its offsets are of no use."""
 
-    def __init__(
-        self, text: str, read: Callable[[], Sequence[Block] | ReadError], values_block: str | None = None
-    ) -> None:
+    def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool = False) -> None:
         super().__init__(Document(text))
-        self.values_block = values_block
-        """For tfvars, the type of the block that holds the values."""
+        self.is_tfvars = is_tfvars
         self._read = read
 
     @cached_property
@@ -45,9 +42,9 @@ class DataTree(Tree):
         return tuple(Section("", block, lookahead=0) for block in self._content)
 
 
-def values_block(tree: Tree) -> str | None:
-    """Returns the type of the block with a file's values. None unless it's read as tfvars, whatever its name."""
-    return tree.values_block if isinstance(tree, DataTree) else None
+def holds_values(tree: Tree) -> bool:
+    """Returns whether a file is read as tfvars, whatever its name."""
+    return isinstance(tree, DataTree) and tree.is_tfvars
 
 
 def is_unreadable(tree: Tree) -> bool:

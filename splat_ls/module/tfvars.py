@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-from typing import TypeAlias
+from collections.abc import Iterable, Iterator
 
 from splat_ls.module.data_tree import ReadError
-from splat_ls.module.declaration import ENVIRONMENT, VALUES
+from splat_ls.module.declaration import VALUES
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.nodes import Traversal, Variable
@@ -14,39 +13,26 @@ from splat_ls.syntax.parser import unexpected_token
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, RelOffset
 
-_ValueErrors: TypeAlias = Callable[[Attribute], Iterable[tuple[RelOffset, str]]]
-
 
 def hcl_values(text: str) -> list[Block] | ReadError:
     """Returns one block with the values of a file, or its first mistake."""
-    return _read(text, VALUES, _value_errors)
-
-
-def hcl_names(text: str) -> list[Block] | ReadError:
-    """Like `hcl_values`, for the file of an environment. It doesn't parse the values, which can be long."""
-    return _read(text, ENVIRONMENT, value_errors=lambda _attribute: ())
-
-
-def _read(text: str, block_type: str, value_errors: _ValueErrors) -> list[Block] | ReadError:
-    header = f"{block_type} {{\n"
+    header = f"{VALUES} {{\n"
     block = Tree.of(f"{header}{text}\n}}\n").sections[0].block
     assert block is not None
     attributes = [(start - len(header), attribute) for start, attribute in block.attributes]
-    for offset, reason in _errors(text, attributes, value_errors):
+    for offset, reason in _errors(text, attributes):
         return ReadError(reason, line=text.rstrip().count("\n", 0, offset) + 1)
     return [block]
 
 
-def _errors(
-    text: str, attributes: Iterable[tuple[Offset, Attribute]], value_errors: _ValueErrors
-) -> Iterator[tuple[Offset, str]]:
+def _errors(text: str, attributes: Iterable[tuple[Offset, Attribute]]) -> Iterator[tuple[Offset, str]]:
     names = set()
     previous_end = 0
     for start, attribute in attributes:
         yield from _stray_code(text, previous_end, start)
         if attribute.name in names:
             yield start, "This variable is already set"
-        for offset, reason in value_errors(attribute):
+        for offset, reason in _value_errors(attribute):
             yield start + offset, reason
         names.add(attribute.name)
         previous_end = start + len(attribute.text)

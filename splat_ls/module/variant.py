@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum
 from functools import cached_property
 from typing import NamedTuple, Protocol
 
 from splat_ls.evaluate.inference import Inference
 from splat_ls.module.declaration import Declaration, tfvars_address
+from splat_ls.module.environments import Values
 from splat_ls.module.known_instances import Instance
 from splat_ls.module.resolve import Resolver
 from splat_ls.module.variables import default_value, given_value, overridden_value, tfvars_value, variable_value
@@ -80,6 +81,8 @@ class Variant:
 
     is_plan: bool = False
     """Whether it's one particular plan, in which variables have values and calls pass their arguments."""
+    environment: Values = field(default_factory=dict)
+    """The values that a plan gets on top of the files that every plan loads."""
     call: CallSite | None = None
     """The call whose arguments take the place of tfvars."""
     unknown_variables: AbstractSet[str] = frozenset()

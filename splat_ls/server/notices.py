@@ -64,6 +64,13 @@ class Notices:
         if not attribute.is_partly_checked:
             self._queue.append(text)
 
+    def is_settled(self, topic: tuple[str, str]) -> bool:
+        return topic in self._seen
+
+    def settle(self, topic: tuple[str, str]) -> None:
+        """Records that a question has been looked into, whether or not that gave a warning."""
+        self._seen.add(topic)
+
     def _is_new(self, key: str | tuple[str, str]) -> bool:
         if key in self._seen:
             return False

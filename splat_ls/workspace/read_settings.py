@@ -62,11 +62,11 @@ def merged(*given: object) -> Mapping[str, object]:
 
 
 def _flat(given: object, prefix: str = "") -> Iterator[tuple[str, object]]:
-    """Yields each key with its value. Neovim sends `[]` for an empty table."""
+    """Yields each key with its value. Neovim sends `[]` for an empty table, but `var-files = []` has a meaning."""
     if isinstance(given, Mapping):
         for key, value in given.items():
             yield from _flat(value, f"{prefix}{key}.")
-    elif prefix and given != []:
+    elif prefix == "var-files." or (prefix and given != []):
         yield prefix[:-1], given
 
 

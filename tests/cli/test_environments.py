@@ -1,6 +1,11 @@
-"""A default that the tfvars file of an environment replaces is a placeholder."""
+"""Each tfvars file in or below a module's folder is an environment, and each is checked."""
+
+import json
+import subprocess
 
 import pytest
+
+from splat_ls.module.environments import MAX_ENVIRONMENTS
 
 SUBNETS = """\
 variable "subnets" { default = { a = { cidr = "10.0.1.0/24" } } }
@@ -8,6 +13,7 @@ output "cidrs" { value = var.subnets[*].cidr }
 """
 SWITCH = """\
 variable "on" { default = false }
+variable "stage" { default = "" }
 resource "terraform_data" "a" { count = var.on ? 1 : 0 }
 output "id" { value = terraform_data.a[0].id }
 """
@@ -19,49 +25,198 @@ variable "disks" {
 output "sizes" { value = var.disks[*].size }
 """
 ALL = "subnets = []\non = true\ndisks = []\n"
+ON = "on = true\n"
+OFF = "on = false\n"
+STAGES = {"main.tf": SWITCH, "envs/dev.tfvars": OFF, "envs/prod.tfvars": ON, "envs/test.tfvars": OFF}
+
+
+def findings(splat_ls, options=""):
+    return json.loads(splat_ls(f"check --format json {options}").out)
+
+
+def messages(splat_ls, options=""):
+    return [finding["message"] for finding in findings(splat_ls, options)]
 
 
 @pytest.mark.parametrize("module", [SUBNETS, SWITCH, NULL_LIST])
 @pytest.mark.parametrize(
-    ("files", "is_reported"),
+    ("files", "is_environment"),
     [
-        ({"envs/prod.tfvars": ALL}, False),
-        ({"envs/prod/eu/terraform.tfvars": ALL, "envs/prod/backend.tfvars": 'key = "a"'}, False),
-        ({"envs/prod.tfvars.json": '{"subnets": [], "on": true, "disks": []}'}, False),
-        ({"envs/prod.tfvars": "other = 1"}, True),
-        ({"envs/prod.tfvars": "other = {\nsubnets = 1\non = 1\ndisks = 1\n}"}, True),
-        ({"other/terraform.tfvars": ALL, "other/main.tf": ""}, True),
-        ({".old/prod.tfvars": ALL}, True),
         ({"prod.tfvars": ALL}, True),
+        ({"envs/prod.tfvars": ALL}, True),
+        ({"envs/test/eu/terraform.tfvars": ALL, "envs/test/backend.tfvars": 'key = "a"'}, True),
+        ({"envs/prod.tfvars.json": '{"subnets": [], "on": true, "disks": []}'}, True),
+        ({"backend.tfvars": "other = {\nsubnets = 1\non = 1\ndisks = 1\n}"}, False),
+        ({"other/terraform.tfvars": ALL, "other/main.tf": ""}, False),
+        ({".old/prod.tfvars": ALL}, False),
+        ({"tests/fixtures/on.tfvars": ALL}, False),
+        ({"old/prod.tfvars": ALL, ".splat-ls.toml": 'exclude = ["old"]'}, False),
+        ({"prod.tfvars": ALL, ".splat-ls.toml": "var-files = []"}, False),
     ],
 )
-def test_only_the_files_of_environments_count(splat_ls, module, files, is_reported):
+def test_the_defaults_alone_are_only_checked_without_environments(splat_ls, module, files, is_environment):
     splat_ls.write({"main.tf": module, **files})
     ran = splat_ls("check")
-    assert (ran.status, ran.err) == (int(is_reported), "")
+    assert (ran.status, ran.err) == (0 if is_environment else 1, "")
 
 
-def test_the_values_of_an_environment_are_not_used(splat_ls):
-    splat_ls.write({"main.tf": SWITCH.replace("false", "true"), "envs/dev.tfvars": "on = false"})
+@pytest.mark.parametrize("has_git", [True, False])
+def test_a_file_that_git_ignores_is_no_environment(splat_ls, monkeypatch, has_git):
+    splat_ls.write({"main.tf": SWITCH, "scratch/mine.tfvars": ON, ".gitignore": "scratch/\n"})
+    subprocess.run(["git", "init", "-q"], check=True)
+    if not has_git:
+        monkeypatch.setenv("PATH", "")
+    assert splat_ls("check").status == 1
+    assert splat_ls("check --no-gitignore").status == 0
+
+
+def test_a_tracked_file_counts_although_a_pattern_matches_it(splat_ls):
+    splat_ls.write({"main.tf": SWITCH, "prod.tfvars": ON, ".gitignore": "*.tfvars\n"})
+    subprocess.run(["git", "init", "-q"], check=True)
+    subprocess.run(["git", "add", "-f", "prod.tfvars"], check=True)
     assert splat_ls("check").status == 0
-    assert splat_ls("check --var-file envs/dev.tfvars").status == 1
 
 
-def test_the_default_counts_once_a_file_is_chosen(splat_ls):
-    splat_ls.write({"main.tf": SWITCH + 'variable "name" {}', "envs/a.tfvars": ALL, "envs/b.tfvars": 'name = "b"'})
-    assert "Fails when `var.on` is false" in splat_ls("check --var-file envs/b.tfvars").out
+@pytest.mark.parametrize(
+    ("files", "message"),
+    [
+        (STAGES, "With envs/dev.tfvars and envs/test.tfvars, this fails because `var.on` is false"),
+        ({"env/dev/terraform.tfvars": OFF}, "With env/dev/terraform.tfvars, this fails because `var.on` is false"),
+        (
+            {"dev.tfvars": "stage = 1", "prod.tfvars": ON + "stage = 2"},
+            "With dev.tfvars, this fails because `var.on` is false",
+        ),
+        ({"dev.tfvars": "stage = 1", "prod.tfvars": "stage = 2"}, "Fails when `var.on` is false"),
+        (
+            {"terraform.tfvars": OFF, "dev.tfvars": "stage = 1", "prod.tfvars": "stage = 2"},
+            "With terraform.tfvars, this fails because `var.on` is false",
+        ),
+        (
+            {f"{name}.tfvars": OFF for name in "abcde"},
+            "With a.tfvars, b.tfvars and 3 more, this fails because `var.on` is false",
+        ),
+    ],
+)
+def test_a_finding_appears_once_and_names_the_files_that_fail(splat_ls, files, message):
+    splat_ls.write({"main.tf": SWITCH, **files})
+    assert messages(splat_ls) == [message]
+
+
+def test_a_mistake_for_any_caller_names_no_file(splat_ls):
+    splat_ls.write({**STAGES, "main.tf": SWITCH.replace("[0].id", ".*.id[0] + terraform_data.a.id")})
+    assert [message for message in messages(splat_ls) if "index" in message or "list" in message] == [
+        "`[0]` applies to the whole list, not to each element",
+        "`terraform_data.a` uses `count`, so it needs an index",
+    ]
+
+
+def test_a_call_fails_in_one_environment(splat_ls):
+    caller = 'variable "on" {}\nmodule "m" {\n  source = "./m"\n  on = var.on\n}\n'
+    splat_ls.write({**STAGES, "main.tf": caller, "m/main.tf": SWITCH, "m/example.tfvars": ON, "envs/dev.tfvars": ON})
+    assert messages(splat_ls) == [
+        "With envs/test.tfvars, this makes the module's `output.id` fail: `terraform_data.a` is empty"
+    ]
+
+
+def test_an_example_of_a_called_module_hides_nothing(splat_ls):
+    splat_ls.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": SWITCH, "m/example.tfvars": ON})
+    assert messages(splat_ls) == ["Without `on`, the module's `output.id` fails: `terraform_data.a` is empty"]
+
+
+def test_a_value_that_does_not_fit_its_type(splat_ls):
+    splat_ls.write({"main.tf": NULL_LIST, "dev.tfvars": "disks = []", "prod.tfvars": "disks = { size = 1 }"})
+    assert messages(splat_ls) == ["With prod.tfvars, `var.disks` takes a list, not an object"]
+
+
+def test_layers_are_not_checked_alone(splat_ls):
+    module = SWITCH + NULL_LIST + 'output "second" { value = var.disks[1] }\n'
+    disks = "disks = [{ size = 1 }%s]\n"
+    splat_ls.write({"main.tf": module, "common.tfvars": ON, "dev.tfvars": disks % "", "prod.tfvars": disks % ", null"})
+    assert [message.partition(",")[0] for message in messages(splat_ls)] == ["With prod.tfvars", "With dev.tfvars"]
+
+
+def test_a_null_list_in_a_block_that_is_off(splat_ls):
+    block = 'resource "terraform_data" "b" {\n  count = var.on ? 1 : 0\n  input = var.disks[*].size\n}\n'
+    module = 'variable "on" {}\n' + NULL_LIST.rpartition("output")[0] + block
+    splat_ls.write({"main.tf": module, "dev.tfvars": OFF, "prod.tfvars": ON + "disks = []"})
+    assert messages(splat_ls) == []
+    splat_ls.write({"dev.tfvars": ON})
+    assert messages(splat_ls) == ["With dev.tfvars, this fails because `var.disks` is null"]
+
+
+def test_a_var_file_replaces_the_environments(splat_ls):
+    splat_ls.write(STAGES)
+    assert splat_ls("check --var-file envs/prod.tfvars").status == 0
+    assert messages(splat_ls, "--var-file envs/dev.tfvars") == [
+        "With envs/dev.tfvars, this fails because `var.on` is false"
+    ]
+
+
+def test_one_baseline_covers_all(splat_ls):
+    splat_ls.write(STAGES)
+    splat_ls("check --baseline b.json")
+    splat_ls.write({"envs/qa.tfvars": OFF, "envs/dev.tfvars": ON})
+    assert splat_ls("check --baseline b.json").status == 0
 
 
 def test_a_file_that_cannot_be_read_may_set_any_variable(splat_ls):
-    splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": "on: true"})
+    splat_ls.write({"main.tf": SWITCH, "envs/common.tfvars": "on: true", "envs/dev.tfvars": "stage = 1"})
     ran = splat_ls("check")
     assert ran.status == 0
-    assert "prod.tfvars:1: Expected `name = value`" in ran.err
+    assert "common.tfvars:1: Expected `name = value`" in ran.err
+    splat_ls.write({"envs/dev.tfvars": OFF})
+    assert splat_ls("check").status == 1
 
 
-def test_the_hook_checks_the_module_of_a_changed_file(splat_ls):
-    splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": "other = 1"})
-    assert "fails-by-default" in splat_ls("check --modules envs/prod.tfvars").out
+def test_environments_beyond_the_limit_are_named(splat_ls):
+    files = {f"{number:03}.tfvars": ON for number in range(MAX_ENVIRONMENTS)}
+    splat_ls.write({"main.tf": SWITCH, **files, "y.tfvars": OFF, "z.tfvars": OFF})
+    ran = splat_ls("check")
+    assert ran.status == 0
+    assert "y.tfvars: This environment and the 1 after it aren't checked" in ran.err
+
+
+@pytest.mark.parametrize("changed", ["envs/dev.tfvars", "envs/backend.tfvars"])
+def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
+    splat_ls.write({**STAGES, "envs/backend.tfvars": "other = 1"})
+    assert "fails-by-default" in splat_ls(f"check --modules {changed}").out
+
+
+def test_a_shape_that_only_some_have_gets_no_advice(splat_ls):
+    as_map = 'subnets = { SECRET = { cidr = "SECRET" } }\n'
+    splat_ls.write({"main.tf": SUBNETS.replace("[*]", ".*"), "dev.tfvars": as_map, "prod.tfvars": as_map})
+    (finding,) = findings(splat_ls)
+    assert finding["fix"]["message"] == "Use `values(var.subnets)[*].cidr`"
+    splat_ls.write({"dev.tfvars": 'subnets = [{ cidr = "a" }]'})
+    (finding,) = findings(splat_ls)
+    assert (finding["code"], finding["fix"]) == ("map-splat", None)
+    assert "SECRET" not in json.dumps(finding)
+
+
+@pytest.mark.parametrize(("zones_in_prod", "has_fix"), [('["a"]', True), ("[]", False)])
+def test_a_fix_of_a_mistake_for_any_caller_has_to_work_in_every_environment(splat_ls, zones_in_prod, has_fix):
+    module = """variable "zones" { type = set(string) }
+    resource "terraform_data" "a" { for_each = var.zones }
+    output "first" { value = element(terraform_data.a[*].id, 0) }
+    """
+    splat_ls.write({"main.tf": module, "dev.tfvars": 'zones = ["a"]', "prod.tfvars": f"zones = {zones_in_prod}"})
+    (finding,) = findings(splat_ls)
+    assert (finding["code"], finding["fix"] is not None) == ("map-splat", has_fix)
+
+
+def test_a_fix_for_one_environment_must_not_break_another(splat_ls):
+    module = 'variable "groups" {}\noutput "all" { value = join(",", ["${var.groups}"]) }\n'
+    splat_ls.write({"main.tf": module, "dev.tfvars": 'groups = ["a"]', "prod.tfvars": 'groups = ["b"]'})
+    assert findings(splat_ls)[0]["fix"]
+    splat_ls.write({"prod.tfvars": 'groups = "b"'})
+    (finding,) = findings(splat_ls)
+    assert (finding["message"], finding["fix"]) == ("With dev.tfvars, the brackets create a list of lists", None)
+
+
+def test_a_fix_that_works_in_the_other_environments_is_applied(splat_ls):
+    splat_ls.write(STAGES)
+    splat_ls("fix --unsafe")
+    assert "one(terraform_data.a[*].id)" in splat_ls.read("main.tf")
 
 
 @pytest.mark.parametrize(
@@ -69,6 +224,7 @@ def test_the_hook_checks_the_module_of_a_changed_file(splat_ls):
     [
         ({"main.tf": SUBNETS + SWITCH}, "", True),
         ({"main.tf": NULL_LIST}, "", True),
+        ({"main.tf": SWITCH, "prod.tfvars": "stage = 1"}, "", False),
         ({"main.tf": SWITCH, "prod.tfvars": "on = false"}, "--var-file prod.tfvars", False),
         ({"main.tf": SWITCH, "terraform.tfvars": "on = false"}, "", False),
         ({"main.tf": SWITCH.replace("[0].id", ".id")}, "", False),

@@ -1,4 +1,4 @@
-"""Finds the tfvars files of a module's environments, such as `envs/prod.tfvars`."""
+"""Finds the tfvars files that may be a module's environments, such as `envs/prod.tfvars`."""
 
 from __future__ import annotations
 
@@ -6,25 +6,36 @@ import os
 from collections.abc import Iterator
 from typing import Final
 
-from splat_ls.module.file_names import is_module_file, is_tfvars
+from splat_ls.module.file_names import TEST_FOLDER, is_module_file, is_tfvars, sets_variables
 
 _MAX_DEPTH: Final = 4
 """Enough for `envs/prod/eu/blue/app.tfvars`. Without a limit, a file in the home folder would start a long search."""
 
 
 def environment_files(module: str) -> list[str]:
-    """Returns the tfvars files in a module's subfolders, except hidden folders and other modules.
+    """Returns the tfvars files in and below a module's folder that a plan doesn't load by itself."""
+    files, subfolders = _listing(module)
+    beside = [path for path in files if is_tfvars(path) and not sets_variables(path)]
+    return beside + [path for subfolder in subfolders for path in _tfvars_below(subfolder, depth=1)]
 
-    Files that Git ignores count, since tfvars often hold secrets.
-    """
-    _, subfolders = _listing(module)
-    return [path for subfolder in subfolders for path in _tfvars_below(subfolder, depth=1)]
+
+def module_above(tfvars: str) -> str | None:
+    """Returns the folder of the only module that a tfvars file can be an environment of."""
+    folder = os.path.dirname(tfvars)
+    for _ in range(_MAX_DEPTH + 1):
+        files, _ = _listing(folder)
+        if any(map(is_module_file, files)):
+            return folder
+        folder = os.path.dirname(folder)
+    return None
 
 
 def _tfvars_below(folder: str, depth: int) -> Iterator[str]:
     files, subfolders = _listing(folder)
     if any(map(is_module_file, files)):
         return
+    if os.path.basename(folder) == TEST_FOLDER:
+        return  # Fixtures may be wrong on purpose. `envs/test` is a real environment.
     yield from filter(is_tfvars, files)
     if depth < _MAX_DEPTH:
         for subfolder in subfolders:

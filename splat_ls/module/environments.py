@@ -1,0 +1,103 @@
+"""Turns a module's tfvars files into environments: the values that each adds to those of every plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from collections.abc import Set as AbstractSet
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import islice
+from typing import Final, NamedTuple, TypeAlias
+
+from splat_ls.module.data_tree import is_unreadable
+from splat_ls.module.declaration import Declaration, declarations, tfvars_address, unknown_tfvars_value
+from splat_ls.syntax.tree import Tree
+
+MAX_ENVIRONMENTS: Final = 50
+"""Each takes a check of its own."""
+
+ENVIRONMENTS: Final = "(environments)"
+"""The dependency that's invalidated when an environment is added or removed."""
+
+Values: TypeAlias = Mapping[str, Declaration]
+"""By address, such as `tfvars.zones`."""
+
+
+class TfvarsFile(NamedTuple):
+    name: str
+    """Its path from the module's folder, with slashes."""
+    path: str
+    tree: Tree
+
+
+@dataclass(frozen=True)
+class Environments:
+    """`candidates` are the files that may be environments. `addresses` are the module's."""
+
+    candidates: tuple[TfvarsFile, ...]
+    addresses: AbstractSet[str]
+
+    @cached_property
+    def files(self) -> Mapping[TfvarsFile, Values]:
+        """The files that may set one of the module's variables, unlike a `backend.tfvars`, with their own values."""
+        if not self.candidates:
+            return {}
+        settable = {tfvars_address(address) for address in self.addresses if address.startswith("var.")}
+        values = {file: dict(_values(file, settable)) for file in self.candidates}
+        return {file: own for file, own in values.items() if own}
+
+    @cached_property
+    def checked(self) -> Mapping[str, Values]:
+        """The values of each environment, by its name.
+
+        Two files with no variable in common may be layers of one plan, like `common.tfvars` and `dev.tfvars`. So may a
+        file that can't be read. The variables that only the other layer sets are unknown.
+        """
+        checked = {}
+        for file, own in islice(self.files.items(), MAX_ENVIRONMENTS):
+            unknown: dict[str, Declaration] = {}
+            for other, values in self.files.items():
+                if is_unreadable(other.tree) or own.keys().isdisjoint(values):
+                    unknown |= {address: unknown_tfvars_value(address, other.path) for address in values}
+            checked[file.name] = unknown | dict(own)
+        return checked
+
+    @cached_property
+    def differing(self) -> Mapping[str, frozenset[str]]:
+        """The addresses for which each environment has another value than the first."""
+        first = next(iter(self.checked.values()), {})
+        return {name: _differences(first, values) for name, values in self.checked.items()}
+
+    def sets(self, address: str) -> bool:
+        return any(address in values for values in self.checked.values())
+
+    def changed_since(self, older: Environments) -> Iterator[str]:
+        """Yields the dependencies that the edits since an older version invalidate."""
+        if self == older:
+            return
+        if list(self.checked) != list(older.checked):
+            yield ENVIRONMENTS
+        for name in self.checked.keys() | older.checked.keys():
+            yield from _differences(self.checked.get(name, {}), older.checked.get(name, {}))
+
+
+def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str, Declaration]]:
+    if is_unreadable(file.tree):
+        yield from ((address, unknown_tfvars_value(address, file.path)) for address in settable)
+    for section in file.tree.sections:
+        for declaration in declarations(file.path, section):
+            if declaration.address in settable:
+                yield declaration.address, declaration
+
+
+def _differences(one: Values, other: Values) -> frozenset[str]:
+    addresses = one.keys() | other.keys()
+    return frozenset(address for address in addresses if _code(one.get(address)) != _code(other.get(address)))
+
+
+def _code(declaration: Declaration | None) -> str | None:
+    """Returns a value as it's written. It's empty if it's unknown."""
+    if declaration is None:
+        return None
+    attribute = declaration.arguments.get("value")
+    return attribute.text[attribute.value_start :].strip() if attribute else ""

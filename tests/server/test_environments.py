@@ -1,0 +1,129 @@
+"""An editor shows the findings of all environments, without waiting for them and without flicker."""
+
+from __future__ import annotations
+
+import random
+
+import pytest
+
+from tests.server.editor import Editor
+from tests.support.engine import SEED
+from tests.workspace.support import write
+
+MODULE = """\
+variable "on" { default = false }
+variable "zones" {}
+locals { size = var.on ? 1 : 0 }
+resource "terraform_data" "a" { count = local.size }
+output "id" {
+  description = "The ID"
+  value       = terraform_data.a[0].id
+}
+output "zone" { value = var.zones[1] }
+module "m" {
+  source = "./m"
+  zones  = var.zones
+}
+"""
+WORKING = 'on = true\nzones = ["a", "b"]\n'
+FILES = {
+    "main.tf": MODULE,
+    "envs/dev.tfvars": WORKING,
+    "envs/prod.tfvars": WORKING,
+    "envs/test.tfvars": WORKING,
+    "m/main.tf": 'variable "zones" {}\noutput "first" { value = upper(var.zones[0]) }\n',
+}
+OFF_IN_PROD = "With envs/prod.tfvars, this fails because `var.on` is false: use `one(terraform_data.a[*].id)`"
+
+
+def messages(editor):
+    return [finding["message"] for finding in editor.findings.get((editor.root / "main.tf").as_uri(), [])]
+
+
+def test_an_edit_of_an_open_environment_counts_at_once(tmp_path):
+    write(tmp_path, FILES)
+    editor = Editor(tmp_path)
+    prod = editor.open("envs/prod.tfvars", WORKING)
+    assert messages(editor) == []
+    prod.replace("true", "false")
+    assert messages(editor) == [OFF_IN_PROD]
+    prod.close()
+    assert messages(editor) == []
+
+
+def test_a_file_becomes_an_environment_when_it_starts_to_set_a_variable(tmp_path):
+    write(tmp_path, {**FILES, "envs/prod.tfvars": ""})
+    editor = Editor(tmp_path)
+    editor.open("main.tf", MODULE)
+    editor.open("envs/prod.tfvars", "").edit((0, 0, "on = false"))
+    assert messages(editor) == [OFF_IN_PROD]
+
+
+def test_a_key_waits_for_the_first_environment_only(tmp_path):
+    write(tmp_path, {**FILES, "envs/prod.tfvars": WORKING.replace('"b"', "null")})
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", MODULE)
+    editor.published.clear()
+    file.replace("var.zones[1]", "upper(var.zones[1])")
+    assert editor.published == ["main.tf", "main.tf"]
+    assert file.codes == ["fails-by-default"]
+
+
+def test_the_finding_of_another_environment_does_not_flicker(tmp_path):
+    write(tmp_path, {**FILES, "envs/prod.tfvars": WORKING.replace("true", "false")})
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", MODULE)
+    assert editor.published == ["main.tf"]
+    for old, new in (("The ID", "Its ID"), ("a[0].id", "a[0].id # note"), ("? 1", "? (1)")):
+        editor.published.clear()
+        file.replace(old, new)
+        assert editor.published == ["main.tf"]
+        assert messages(editor) == [OFF_IN_PROD]
+
+
+def test_a_listed_file_that_no_module_has(tmp_path):
+    write(tmp_path, {**FILES, "m/in_child.tfvars": ""})
+    editor = Editor(tmp_path, settings={"var-files": ["envs/dev.tfvars", "in_child.tfvars", "envs/pord.tfvars"]})
+    editor.open("main.tf", MODULE).replace("The ID", "Its ID")
+    assert editor.messages == ["splat-ls: `var-files` lists `envs/pord.tfvars`, but no module has that file."]
+
+
+VALUES = [
+    "",
+    "on = true",
+    "on = false",
+    "on = ",
+    'zones = ["a"]',
+    'on = true\nzones = [["a"], "b"]',
+    "on = 1\nzones = {}",
+    WORKING,
+]
+SWAPS = [
+    ("default = false", "default = true"),
+    ("{ default = false }", "{}"),
+    ('"zones" {}', '"zones" { type = list(string) }'),
+    ('variable "zones"', 'variable "regions"'),
+    ("? 1 : 0", "? 0 : 1"),
+    ("zones[1]", "zones[*].id"),
+    ("zones  = var.zones", "zones  = [var.on]"),
+]
+
+
+@pytest.mark.parametrize("round_", range(6))
+def test_edits_leave_nothing_stale(tmp_path, round_):
+    rng = random.Random(f"{SEED} {round_}")
+    write(tmp_path, {**FILES, "terraform.tfvars": ""})
+    editor = Editor(tmp_path)
+    names = ["main.tf", "terraform.tfvars", "envs/dev.tfvars", "envs/prod.tfvars", "envs/test.tfvars"]
+    files = {name: editor.open(name, FILES.get(name, "")) for name in names}
+    for _ in range(15):
+        name = rng.choice(["main.tf", *names])
+        file = files[name]
+        old, new = rng.sample(rng.choice(SWAPS), 2)
+        text = file.text.replace(old, new) if name == "main.tf" else rng.choice(VALUES)
+        file.change([{"text": text}])
+        file.text = text
+        fresh = Editor(tmp_path)
+        for other in reversed(names):
+            fresh.open(other, files[other].text)
+        assert messages(editor) == messages(fresh), {name: file.text for name, file in files.items()}
