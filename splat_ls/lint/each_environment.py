@@ -25,10 +25,12 @@ def in_each_environment(
     module = attribute.module
     if "" in module.environments:
         return check(attribute)
-    attributes = {name: AttributeContext(planned, attribute.placed) for name, planned in module.environments.items()}
-    first = next(iter(attributes.values()))
+    first = AttributeContext(next(iter(module.environments.values())), attribute.placed)
     in_first, dependencies = module.track_dependencies(partial(check, first))
     others = environments_to_check(module, dependencies)
+    if not in_first and not others:
+        return []
+    attributes = {name: first.in_environment(planned) for name, planned in module.environments.items()}
 
     versions: dict[Hashable, dict[str, Finding]] = {}
     for name, in_environment in attributes.items():
