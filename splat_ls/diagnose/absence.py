@@ -12,7 +12,12 @@ def is_absence(site: ErrorSite) -> bool:
     failure = site.failure
     if failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site):
         return True
-    return failure.kind is FailureKind.ELEMENT and failure.actual.length == 0
+    if failure.actual.length != 0:
+        return False
+    # A `for` with braces gives an object. `each.value.size` of a written `{}` is a wrong shape.
+    return failure.kind is FailureKind.ELEMENT or (
+        failure.kind is FailureKind.ATTRIBUTE and site.provenance is not None
+    )
 
 
 def is_switched_off(site: ErrorSite) -> bool:

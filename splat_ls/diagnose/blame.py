@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from splat_ls.diagnose.absence import is_absence, is_switched_off
 from splat_ls.diagnose.call_failures import Evidence, InnerFailure
 from splat_ls.diagnose.call_path import InnerAttribute
+from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.module.module import Module
 from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal, quoted
+from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -56,7 +58,7 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
 
 
 def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | None:
-    """Returns the `["db"]` or `[1]` of the first entry that an argument's list or map fails with, and works without.
+    """Returns the `["db"]` or `[1]` of the first entry of an argument that fails alone, unless all of them do.
 
     `argument` is evaluated for a plan.
     """
@@ -67,27 +69,33 @@ def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | No
         return None
     if any(instance.is_read_by(argument.placed) for instance in argument.module.known_instances(argument.placed)[:1]):
         return None  # With `rules = each.value`, each instance of the call has other entries.
+    child = argument.child
+    assert child  # The failure is in there.
+    if child.value(argument.child_variable).type.kind is Kind.OBJECT:
+        return None  # An attribute that's left out gets its default, which may fail too.
     if not may_show(call.called_by(argument.module).value(argument.child_variable), Detail.KEYS):
         return None
 
-    def fails_with(kept: Sequence[int]) -> bool:
-        called = call.called_by(argument.module, only=Entries(argument.child_variable, tuple(sorted(kept))))
+    def fails_with(kept: Iterable[int]) -> bool:
+        called = call.called_by(argument.module, only=Entries(argument.child_variable, tuple(kept)))
         return failure.in_called_module.recurs_from(called) is not None
 
     if fails_with([]):
         return None  # The argument is wrong as a whole, like a map for a splat.
-    working: list[int] = []
-    for position in positions:
-        if not fails_with([*working, position]):
-            working.append(position)
-    if not working:
-        return None  # All entries are wrong.
-    for position in positions:
-        if position in working or not fails_with([position]):
-            continue  # The last attribute of an object only completes it.
-        if fails_with([*working, position]):  # Otherwise, it refers to a later entry, and has only lacked that.
-            return f"[{quoted(value.names[position]) if value.names else position}]"
-    return None
+    failing = [position for position in positions if fails_with([position])]
+    if _is_lookup(failure.site):
+        # With `var.nets[net.peer]`, an entry also fails alone because it lacks its peer.
+        failing = [
+            position for position in failing if not fails_with(other for other in positions if other != position)
+        ]
+    if not 0 < len(failing) < len(positions):
+        return None
+    return f"[{quoted(value.names[failing[0]]) if value.names else failing[0]}]"
+
+
+def _is_lookup(site: ErrorSite) -> bool:
+    """Returns whether a computed key, or a function such as `index`, may have found nothing."""
+    return site.name is None and site.failure.kind in (FailureKind.ATTRIBUTE, FailureKind.ELEMENT, FailureKind.VALUE)
 
 
 def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:

@@ -33,10 +33,13 @@ class Evidence(Enum):
 
     CERTAIN = "it's definitely reached"
     WRONG_TYPE = "it's certain, or it's a wrong type in each instance or element, if there are any"
+    POSSIBLE = "nothing catches it. That's enough to reject a fix"
 
     def accepts(self, failure: Failure | None) -> bool:
         if failure is None:
             return False
+        if self is Evidence.POSSIBLE:
+            return failure.stops > Stops.NEVER
         if self is Evidence.CERTAIN or failure.kind not in (FailureKind.TYPE, FailureKind.ATTRIBUTE):
             return failure.is_certain
         # A module may take several types on purpose: `try(upper(var.id), var.id[0])`, `var.one ? upper(var.id) : ""`.
@@ -85,7 +88,7 @@ def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int =
         find = partial(_failures, child, call.called_by(source.module), evidence, inner_budget)
         failures = call.shared(source.module, (_failures, evidence, inner_budget), find)
         found += [failure.behind(call) for failure in failures]
-    if source.reach is not Tristate.YES:
+    if source.reach is not Tristate.YES and evidence is not Evidence.POSSIBLE:
         wrong_types = [failure for failure in found if failure.site.failure.kind.is_about_type]
         found = [replace(failure, is_certain=False) for failure in wrong_types]
     return _distinct(found)
@@ -161,7 +164,9 @@ def _may_fail(child: Module, placed: PlacedAttribute) -> bool:
 
 
 def _is_unexpected(site: ErrorSite, evidence: Evidence) -> bool:
-    return evidence.accepts(site.failure) and not is_assertion(site) and not is_intended(site)
+    if not evidence.accepts(site.failure) or is_assertion(site):
+        return False
+    return evidence is Evidence.POSSIBLE or not is_intended(site)
 
 
 def _distinct(failures: Sequence[InnerFailure]) -> list[InnerFailure]:

@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 
 from splat_ls.diagnose.absence import is_absence
 from splat_ls.diagnose.blame import failing_entry
+from splat_ls.diagnose.call_failures import InnerFailure
 from splat_ls.diagnose.call_problems import CallProblem, is_wrong_splat_for_any_input, without_placeholders
 from splat_ls.diagnose.default_errors import deciding_variables
 from splat_ls.diagnose.error_site import ErrorSite
@@ -23,7 +24,6 @@ from splat_ls.diagnose.value_source import reads_only_defaults, tfvars_files
 from splat_ls.lint.rule import Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
-from splat_ls.module.module import Module
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
 
@@ -74,19 +74,22 @@ def at_argument(
     A finding `in_module` doesn't replace it, since that module may not be checked. But what hides that hides this.
     """
     caller = argument.module
+    failure = problem.failure
     inner = reported.violation
-    variables = set()
-    if problem.failure.recurs_from(caller) is None:
-        variables = {name for name in caller.variables_read(argument.placed) if tfvars_files(caller, [name])}
+    is_left_to_module = in_module is not None and in_module.is_for_any_caller
+    variables = []
+    if not is_left_to_module and failure.recurs_from(caller) is None:
+        variables = [name for name in sorted(caller.variables_read(argument.placed)) if tfvars_files(caller, [name])]
+    lead = f"The {_failing_block(failure)} fails" if is_left_to_module else _blame(problem, argument)
     violation = Violation(
         argument.root,
-        f"{_what_fails(problem, argument)}: {as_clause(inner.message or inner.condition)}",
-        origin=problem.failure.attribute.code_of(inner.context.node),
+        f"{lead}: {as_clause(inner.message or inner.condition)}",
+        origin=failure.attribute.code_of(inner.context.node),
         span=argument.root.short_span,
         cause=in_module.cause if in_module else None,
-        variables=tuple(sorted(variables)),
+        variables=tuple(variables),
     )
-    if in_module and _fails_for_any_caller(problem, caller):
+    if is_left_to_module:
         severity = Severity.INFORMATION
     elif is_wrong_splat_for_any_input(problem, argument):
         severity = Severity.ERROR
@@ -96,24 +99,26 @@ def at_argument(
     return Reported(reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code)
 
 
-def _fails_for_any_caller(problem: CallProblem, caller: Module) -> bool:
+def _blame(problem: CallProblem, argument: AttributeContext) -> str:
+    """Returns the start of the message: what makes which block fail."""
     failure = problem.failure
-    return problem.variable is None or failure.site.recurs_in(failure.attribute.for_any_caller(caller)) is not None
-
-
-def _what_fails(problem: CallProblem, argument: AttributeContext) -> str:
-    failure = problem.failure
-    address = as_code(failure.attribute.in_called_module.address)
-    caller = argument.module
-    if problem.variable is None or _fails_for_any_caller(problem, caller):
-        return f"The module's {address} fails"
+    block = _failing_block(failure)
+    if problem.variable is None:
+        return f"The {block} fails"
     if problem.variable != problem.argument and is_absence(failure.site):
-        return f"Without {as_code(problem.variable)}, the module's {address} fails"
+        return f"Without {as_code(problem.variable)}, the {block} fails"
     if problem.variable != problem.argument:  # Another value may fail, too: `concat([{ nmae = "a" }], var.env)`.
-        return f"The module's {address} fails with the default of {as_code(problem.variable)}"
+        return f"The {block} fails with the default of {as_code(problem.variable)}"
 
+    caller = argument.module
     entry = None
     if not tfvars_files(caller, caller.variables_read(argument.placed)):  # Even the keys in tfvars may be secret.
         entry = failing_entry(failure, AttributeContext(without_placeholders(failure, caller), argument.placed))
     culprit = as_code(problem.variable + entry) if entry else "This"
-    return f"{culprit} makes the module's {address} fail"
+    return f"{culprit} makes the {block} fail"
+
+
+def _failing_block(failure: InnerFailure) -> str:
+    address = as_code(failure.attribute.in_called_module.address)
+    is_validation = failure.attribute.placed.blocks[0].type == "variable"
+    return f"module's validation of {address}" if is_validation else f"module's {address}"

@@ -27,6 +27,7 @@ class CalledCause(NamedTuple):
 
     cause: SharedCause
     code: str
+    is_for_any_caller: bool = True
 
 
 def follows_from_wrong_shape(site: ErrorSite, rules: Sequence[Rule]) -> bool:

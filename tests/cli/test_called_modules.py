@@ -108,9 +108,23 @@ def test_the_entry_to_blame_is_named_unless_it_may_be_secret(splat_ls, argument,
     assert message.startswith(f"{subject} the module's `output.o` fail: ")
 
 
-def test_an_entry_that_refers_to_a_later_one_is_not_to_blame(splat_ls):
-    argument = 'v = { a = { peer = "b" }, b = { peer = "b" }, c = { peer = "d" } }'
+@pytest.mark.parametrize(
+    ("argument", "subject"),
+    [
+        ('v = { a = { peer = "b" }, b = { peer = "b" }, c = { peer = "d" } }', '`v["c"]` makes'),
+        ('v = { a = { peer = "b" }, b = { peer = "d" }, c = { peer = "c" } }', "This makes"),
+    ],
+)
+def test_an_entry_that_refers_to_another_is_not_to_blame(splat_ls, argument, subject):
     child = 'variable "v" {}\noutput "o" { value = [for net in var.v : var.v[net.peer]] }\n'
     splat_ls.write({"main.tf": CALL % argument, "m/main.tf": child})
     ((_, _, message),) = found(splat_ls)
-    assert message.startswith('`v["c"]` makes')
+    assert message.startswith(subject)
+
+
+def test_an_attribute_of_a_declared_object_is_no_entry(splat_ls):
+    child = 'variable "v" { type = object({ on = bool, disk = optional(object({ size = number })) }) }\n'
+    child += 'output "o" { value = var.v.on ? var.v.disk.size : 0 }\n'
+    splat_ls.write({"main.tf": CALL % "v = { on = true, disk = null }", "m/main.tf": child})
+    ((_, _, message),) = found(splat_ls)
+    assert message.startswith("This makes")

@@ -302,7 +302,7 @@ def _failures_in_call(argument: AttributeContext) -> Counter[str]:
         return Counter()
     caller = argument.module
     summaries: Counter[str] = Counter()
-    for failure in failures_in_call(argument.by_default, Evidence.WRONG_TYPE):
+    for failure in failures_in_call(argument.by_default, Evidence.POSSIBLE):
         unknown = placeholders_for_fixes(failure.site, caller, attributes_in(argument.placed.blocks[0]))
         if failure.recurs_from(caller.without_defaults(unknown)):
             summaries[failure.site.failure.summary] += 1

@@ -219,7 +219,7 @@ resource "terraform_data" "this" { count = 1 - var.on }
 module "child" {
   source = "./child"
   names  = ["a"]
-#>         ^^^^^ warning map-splat: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it's a map, not a list
+#>         ^^^^^ information map-splat: The module's `output.ids` fails: `terraform_data.this` uses `for_each`, so it's a map, not a list
 }
 #- child/main.tf
 variable "names" { type = set(string) }

@@ -40,7 +40,7 @@ v = { port = "<fill in>", on = "<true or false>" }
 module "child" {
   source = "./child"
   v      = [{ name = "ping" }]
-#>         ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `var.v` fail: `rule.ports` is null
+#>         ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's validation of `var.v` fail: `rule.ports` is null
 }
 #- child/main.tf
 variable "v" {
@@ -113,4 +113,34 @@ locals { nested = [terraform_data.three[*].id] }
 #> update: Use `terraform_data.three[*].id` (without the brackets)
 resource "terraform_data" "this" {
   for_each = { ids = local.nested }
+}
+
+### A fix has to work in a call that may have no instances, and behind a condition
+module "child" {
+  source   = "./child"
+  for_each = var.zones
+  v        = terraform_data.off.id
+#>           ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+}
+#- child/main.tf
+variable "v" { type = string }
+output "name" { value = "a-${var.v}" }
+
+module "child" {
+  source = "./child"
+  on     = var.on
+  v      = terraform_data.sorted[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> manual: Use `{ for k, o in terraform_data.sorted : k => o.id }` (keeps the keys)
+}
+#- child/main.tf
+variable "on" {}
+variable "v" {}
+output "first" { value = var.on ? var.v["eu"] : "" }
+
+### A key is missing because a switch leaves a loop's result empty
+locals {
+  ids = { for i, o in terraform_data.off : "n${i}" => o.id }
+  a   = local.ids["n0"]
+#>      ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 }
