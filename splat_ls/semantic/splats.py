@@ -93,6 +93,6 @@ def plain_splat(context: Context) -> Splat | None:
 
 def evaluated_splats(attribute: AttributeContext) -> list[Splat]:
     """Returns the splats of an attribute. Those in `depends_on` and the like aren't evaluated."""
-    if attribute.takes_addresses:
-        return []
+    if "*" not in attribute.placed.attribute.text or attribute.takes_addresses:
+        return []  # Seven rules ask, and few attributes have a splat.
     return [splat for _, context in attribute.nodes(Traversal) for splat in splats(context)]
