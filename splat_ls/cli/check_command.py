@@ -12,7 +12,7 @@ from splat_ls.cli.baseline import new_reports, write_baseline
 from splat_ls.cli.callers import assign_var_files, files_of_callers
 from splat_ls.cli.formats.github import github
 from splat_ls.cli.formats.gitlab import gitlab
-from splat_ls.cli.formats.plain import concise, counted, full, statistics, summary, var_file_hint
+from splat_ls.cli.formats.plain import concise, counted, full, init_hint, statistics, summary, var_file_hint
 from splat_ls.cli.formats.ruff_json import json_statistics, ruff_json
 from splat_ls.cli.formats.sarif import sarif
 from splat_ls.cli.linked_findings import Links
@@ -67,6 +67,8 @@ def check_command(options: CheckOptions) -> int:
         last_line = summary(reports, len(files + caller_files), has_baseline=options.baseline is not None)
         if not options.var_files and (hint := var_file_hint(reports)):
             last_line += f" {hint}"
+    if last_line and linter.problems.uninstalled:
+        last_line += f" {init_hint(len(linter.problems.uninstalled))}"
 
     if lines := list(_formatted(reports, linter.problems, options)):
         echo("\n".join(lines))

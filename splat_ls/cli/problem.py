@@ -35,6 +35,8 @@ class Problems:
         self.warnings: list[Problem] = []
         self.unreadable: list[Problem] = []
         """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
+        self.uninstalled: set[str] = set()
+        """The sources of the called modules that aren't installed. Only the summary mentions them."""
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
         self.errors.append(Problem(message, path, line))
@@ -46,6 +48,7 @@ class Problems:
         self.errors += other.errors
         self.warnings += other.warnings
         self.unreadable += other.unreadable
+        self.uninstalled |= other.uninstalled
 
     def by_level(self) -> list[tuple[str, Problem]]:
         """Returns each distinct problem with its level, warnings first."""

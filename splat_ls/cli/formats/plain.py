@@ -75,6 +75,13 @@ def var_file_hint(reports: Sequence[Report]) -> str | None:
     return "If a tfvars file replaces the defaults, pass it with `--var-file`."
 
 
+def init_hint(uninstalled: int) -> str:
+    """Returns how many called modules aren't installed, and what would help."""
+    if uninstalled == 1:
+        return "1 called module isn't installed: run `init` to check how it's used."
+    return f"{uninstalled:,} called modules aren't installed: run `init` to check how they're used."
+
+
 def subject(number: int, total: int) -> str:
     """Returns how a sentence about some of the findings begins."""
     if number < total:

@@ -1,0 +1,57 @@
+"""The summary says how many called modules aren't installed."""
+
+import json
+
+import pytest
+
+ONE = "1 called module isn't installed: run `init` to check how it's used.\n"
+TWO = "2 called modules aren't installed: run `init` to check how they're used.\n"
+RECORD = {"Key": "net", "Source": "registry.terraform.io/org/net/aws", "Version": "1.0.0", "Dir": ".terraform/net"}
+INSTALLED = {".terraform/modules/modules.json": json.dumps({"Modules": [RECORD]}), ".terraform/net/main.tf": ""}
+
+
+def call(name, source, version=None):
+    return f'module "{name}" {{\n  source = "{source}"\n  version = {json.dumps(version)}\n}}\n'
+
+
+NET = call("net", "org/net/aws")
+
+
+@pytest.mark.parametrize(
+    ("files", "sentence"),
+    [
+        ({"main.tf": NET}, ONE),
+        ({"main.tf": NET + call("again", "org/net/aws")}, ONE),
+        ({"main.tf": NET + call("db", "git::https://example.com/db.git")}, TWO),
+        ({"main.tf": call("app", "./app"), "app/main.tf": NET}, ONE),
+        ({"main.tf": call("net", "org/net/aws", "2.0.0"), **INSTALLED}, ONE),
+        ({"main.tf": NET, **INSTALLED, ".terraform/net/main.tf": call("db", "org/db/aws")}, ONE),
+        ({"main.tf": NET, **INSTALLED}, None),
+        ({"main.tf": call("app", "./missing")}, None),
+        ({"main.tf": "", "other/main.tf": NET}, None),
+    ],
+)
+def test_the_summary(splat_ls, files, sentence):
+    splat_ls.write(files)
+    ran = splat_ls("check main.tf")
+    expected = f"No findings in 1 file. {sentence}" if sentence else "No findings in 1 file.\n"
+    assert (ran.status, ran.out, ran.err) == (0, expected, "")
+
+
+def test_a_new_baseline_may_be_incomplete(splat_ls):
+    splat_ls.write({"main.tf": NET})
+    assert splat_ls("check --baseline old.json").out == f"Wrote 0 findings to old.json. {ONE}"
+
+
+@pytest.mark.parametrize("output_format", ["json", "sarif", "github", "gitlab"])
+def test_formats_for_machines_stay_the_same(splat_ls, output_format):
+    splat_ls.write({"main.tf": ""})
+    expected = splat_ls(f"check --format {output_format}").out
+    splat_ls.write({"main.tf": NET})
+    ran = splat_ls(f"check --format {output_format}")
+    assert (ran.status, ran.out) == (0, expected)
+
+
+def test_the_modules_of_all_processes_count(splat_ls):
+    splat_ls.write({f"m{number}/main.tf": call("net", f"org/net{number // 50}/aws") for number in range(100)})
+    assert splat_ls("check --jobs 2").out == f"No findings in 100 files. {TWO}"
