@@ -54,17 +54,15 @@ class References:
         if self.fixed == self.total:
             return reminder(self.address)
         left = f"Updated {self.fixed} of {self.total} references. The others are left to you."
-        return f"{left} {reminder(self.address) or ''}".strip()
+        return f"{reminder(self.address) or ''} {left}".strip()
 
 
 def reminder(address: str) -> str | None:
     """Returns what the author still has to do once the references to a block are updated."""
     if address.startswith(("data.", "ephemeral.")):
         return None  # These have no state to move.
-    return (
-        f"If the keys of `{address}` have changed, its existing instances need `moved` blocks. "
-        "Otherwise, they're destroyed and created again."
-    )
+    # Editors may only show the first 50 characters.
+    return f"To avoid being destroyed, instances need `moved` blocks if the keys of `{address}` have changed."
 
 
 def reported_references(findings: Iterable[Finding], address: str) -> list[Fix | None]:

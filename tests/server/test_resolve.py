@@ -65,7 +65,8 @@ def test_where_it_is_offered(editor, text, cursor, is_offered):
 def test_message_says_what_is_left(editor):
     (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS + AMBIGUOUS))
     (message,) = editor.ask("codeAction/resolve", offered)["command"]["arguments"]
-    assert message.startswith("Updated 2 of 3 references. The others are left to you. If the keys of")
+    assert message.startswith("To avoid being destroyed, instances need `moved` blocks")
+    assert message.endswith("Updated 2 of 3 references. The others are left to you.")
 
 
 def test_message_says_if_nothing_is_updated(editor):
