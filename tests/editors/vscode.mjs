@@ -17,7 +17,8 @@ output "inputs" { value = terraform_data.worker[*].input }
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");
   const line = (text) => editor.locator(".view-line", { hasText: text });
-  const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`) });
+  const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
+  const toast = (text) => page.locator(".notification-toast", { hasText: text });
   const configure = (settings) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(settings));
   const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
   mkdirSync(path.join(folder, ".vscode"));
@@ -26,7 +27,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const error = page.locator(".squiggly-error");
   await error.waitFor();
   await page.locator(".squiggly-info").waitFor();
-  execFileSync("pgrep", ["--full", `${path.dirname(folder)}/extensions/.*/${server}$`]);
+  const serverProcess = () => Number(execFileSync("pgrep", ["--full", `${path.dirname(folder)}/extensions/.*/${server}$`]));
+  serverProcess();
   step(`findings, from ${server}`);
 
   await page.keyboard.press("Control+Shift+M");
@@ -97,7 +99,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
   await page.keyboard.press("Control+.");
   await page.locator(".action-widget .monaco-list-row", { hasText: "to `terraform_data.worker`" }).click();
-  await page.locator(".notification-toast", { hasText: "moved" }).waitFor();
+  await toast("To avoid being destroyed").getByRole("button", { name: "OK" }).waitFor();
+  await picture("moved");
   step("the message after updating references in a closed file");
 
   configure({ "files.defaultLanguage": "terraform" });
@@ -111,11 +114,28 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
     await page.waitForTimeout(500);
   } while (!(await mode.count())); // Again, if the setting wasn't there yet.
   await page.keyboard.type("locals {\nids = var.hosts.*.id");
-  await page.locator(".squiggly-info").waitFor();
+  const legacy = page.locator(".squiggly-info");
+  await legacy.waitFor();
   step("unsaved document");
 
+  for (let crashes = 0; crashes < 5; crashes++) {
+    await legacy.waitFor();
+    process.kill(serverProcess(), "SIGKILL");
+    await legacy.waitFor({ state: "detached" });
+  }
+  await toast("keeps crashing").waitFor();
+  await picture("crashes");
+  await toast("keeps crashing").getByRole("button", { name: "Restart Server" }).click();
+  await legacy.waitFor();
+  step("restarts, and the message after five crashes");
+
+  configure({ "splatLs.path": ["/opt/splat-ls"] });
+  await toast('splatLs.path: ["/opt/splat-ls"]').waitFor();
+  await picture("path");
+  step("message about a wrong path");
+
   configure({ "splatLs.interpreter": "python2" });
-  await page.locator(".notification-toast", { hasText: "Python 3.10 or newer" }).waitFor();
+  await toast("Python 3.10 or newer").waitFor();
   await picture("python");
   step("message without Python");
 });

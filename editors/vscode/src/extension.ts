@@ -5,6 +5,13 @@ import type { SplatClient } from "./languageClient";
 import { LANGUAGES, adopt } from "./languages";
 import { PythonError, serverOptions } from "./server";
 
+/** A server that dies is restarted, unless it has died this often within the period. */
+const MOST_CRASHES = 5;
+const CRASH_PERIOD_MS = 3 * 60 * 1000;
+
+const RESTART = { command: "splatLs.restart", title: "Restart Server" };
+const SHOW_OUTPUT = { command: "splatLs.showOutput", title: "Show Output" };
+
 let client: SplatClient | undefined;
 
 export function activate(context: vscode.ExtensionContext): void {
@@ -17,26 +24,23 @@ export function activate(context: vscode.ExtensionContext): void {
     const isRunning = client?.isRunning() ?? false;
     status.severity = isRunning ? Information : Error;
     status.detail = isRunning ? "Running" : "Not running";
-    status.command = isRunning
-      ? { command: "splatLs.showOutput", title: "Show Output" }
-      : { command: "splatLs.restart", title: "Restart Server" };
+    status.command = isRunning ? SHOW_OUTPUT : RESTART;
   }
 
   async function start(): Promise<void> {
     status.busy = true;
-    await client?.dispose().catch(() => undefined);
-    client = undefined;
+    await stop().catch(() => undefined);
     try {
       const server = await serverOptions(context, output);
       // Loaded only now because it takes 50 ms, and plain text files activate this extension too.
       const { createClient } = await import("./languageClient");
       const next = createClient(server, output);
       await next.start();
-      next.onDidChangeState(showState);
+      next.onDidChangeState(() => client === next && crashed());
       client = next;
     } catch (error) {
       output.error(String(error));
-      void report(error);
+      void reportFailedStart(error);
     }
     status.busy = false;
     showState();
@@ -44,6 +48,20 @@ export function activate(context: vscode.ExtensionContext): void {
 
   let started: Promise<void> | undefined;
   const restart = (): Promise<void> => (started = (started ?? Promise.resolve()).then(start));
+
+  let crashes: number[] = [];
+
+  function crashed(): void {
+    const now = Date.now();
+    crashes = [...crashes.filter((time) => now - time < CRASH_PERIOD_MS), now];
+    if (crashes.length < MOST_CRASHES) {
+      void restart();
+      return;
+    }
+    crashes = [];
+    showState();
+    void showError("splat-ls keeps crashing, so your files aren't checked.", RESTART, SHOW_OUTPUT);
+  }
 
   async function opened(document: vscode.TextDocument): Promise<void> {
     await adopt(document, context.globalState);
@@ -77,17 +95,35 @@ export function activate(context: vscode.ExtensionContext): void {
   vscode.workspace.textDocuments.forEach(opened);
 }
 
-export async function deactivate(): Promise<void> {
-  await client?.dispose();
+export const deactivate = stop;
+
+/** Stops the server. The client is forgotten first, so that this doesn't count as a crash. */
+async function stop(): Promise<void> {
+  const running = client;
+  client = undefined;
+  await running?.dispose();
 }
 
-/** Tells the user that the server didn't start, with a button for what helps. */
-async function report(error: unknown): Promise<void> {
-  if (!(error instanceof PythonError)) {
-    if (await vscode.window.showErrorMessage("splat-ls couldn't start.", "Show Output")) {
-      await vscode.commands.executeCommand("splatLs.showOutput");
-    }
-  } else if (await vscode.window.showErrorMessage(error.message, "Select Interpreter")) {
-    await vscode.commands.executeCommand("workbench.action.openSettings", "splatLs.interpreter");
+/** Tells the user that the server didn't start, with buttons for what helps. */
+function reportFailedStart(error: unknown): Promise<void> {
+  if (error instanceof PythonError) {
+    return showError(error.message, openSetting("Select Interpreter", "splatLs.interpreter"));
+  }
+  const path = vscode.workspace.getConfiguration("splatLs").get<string[]>("path", []);
+  if (path.length > 0) {
+    const message = `splat-ls couldn't start with the command in splatLs.path: ${JSON.stringify(path)}`;
+    return showError(message, openSetting("Open Setting", "splatLs.path"), SHOW_OUTPUT);
+  }
+  return showError("splat-ls couldn't start.", SHOW_OUTPUT);
+}
+
+function openSetting(title: string, setting: string): vscode.Command {
+  return { command: "workbench.action.openSettings", title, arguments: [setting] };
+}
+
+async function showError(message: string, ...buttons: vscode.Command[]): Promise<void> {
+  const chosen = await vscode.window.showErrorMessage(message, ...buttons);
+  if (chosen) {
+    await vscode.commands.executeCommand(chosen.command, ...(chosen.arguments ?? []));
   }
 }
