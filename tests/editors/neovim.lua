@@ -19,6 +19,13 @@ end
 passes("findings", function() return has("map-splat") and has("legacy-splat") end)
 
 vim.fn.search("terraform_data.web\\[")
+if vim.diagnostic.config().virtual_lines then
+  vim.api.nvim_exec_autocmds("CursorMoved", {})
+  passes("advice on a line of its own", function()
+    local marks = vim.api.nvim_buf_get_extmarks(0, -1, 0, -1, { details = true, type = "virt_lines" })
+    return vim.inspect(marks):find('"Use `values(terraform_data.web)[*].id`"', 1, true) ~= nil
+  end)
+end
 vim.lsp.buf.hover()
 passes("hover", function()
   return vim.iter(vim.api.nvim_list_wins()):any(function(window)

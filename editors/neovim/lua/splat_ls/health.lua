@@ -41,7 +41,7 @@ return {
     check_server()
     local shown = vim.diagnostic.config()
     if not (shown.virtual_lines or shown.virtual_text) then
-      health.info("Findings are only underlined. To see the messages: `vim.diagnostic.config({ virtual_lines = { current_line = true } })`")
+      health.info("Findings are only underlined. Press `Ctrl-W d` to read one, or set `virtual_lines` as in docs/editors.md")
     end
   end,
 }
