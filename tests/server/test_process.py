@@ -5,8 +5,6 @@ from __future__ import annotations
 import asyncio
 import subprocess
 import sys
-from collections.abc import AsyncIterator
-from pathlib import Path
 
 import pytest
 import pytest_lsp
@@ -26,6 +24,17 @@ OPTIONS = {
 }
 """What people have in their configuration since earlier versions."""
 
+HOSTS = 'variable "hosts" { type = list(object({ name = string })) }\n'
+SPLAT = 'output "names" { value = var.hosts[*].name }\n'
+LOOP = 'output "names" { value = [for host in var.hosts : host.name] }\n'
+# A resource would add a message about `moved`, and lsprotocol misreads an action that has a command.
+REFERENCES = """data "aws_ami" "a" { for_each = toset(["a", "b"]) }
+output "ids" { value = data.aws_ami.a[*].id }
+output "arns" { value = data.aws_ami.a[*].arn }
+"""
+
+in_session = pytest.mark.asyncio(loop_scope="module")
+
 
 def make_client() -> LanguageClient:
     client = make_test_lsp_client()
@@ -33,41 +42,130 @@ def make_client() -> LanguageClient:
     return client
 
 
-@pytest_lsp.fixture(  # type: ignore[untyped-decorator]  # pytest-lsp doesn't say what it returns.
+@pytest_lsp.fixture(
     params=list(COLUMNS),
     config=ClientServerConfig([sys.executable, "-m", "splat_ls", "serve", "--stdio"], make_client),
+    scope="module",  # One process for each editor, because each takes a second to start.
+    loop_scope="module",
 )
-async def client(request: pytest.FixtureRequest, lsp_client: LanguageClient, tmp_path: Path) -> AsyncIterator[None]:
-    capabilities = client_capabilities(request.param)
+async def client(request, lsp_client: LanguageClient, tmp_path_factory):
+    """It warns of answers that the editor hasn't declared support for, and warnings fail a test."""
+    root = tmp_path_factory.mktemp("root")
     await lsp_client.initialize_session(
-        types.InitializeParams(capabilities, root_uri=tmp_path.as_uri(), initialization_options=OPTIONS)
+        types.InitializeParams(
+            client_capabilities(request.param), root_uri=root.as_uri(), initialization_options=OPTIONS
+        )
     )
     yield
     await lsp_client.shutdown_session()
 
 
-async def test_a_finding_and_its_fix(client: LanguageClient, request: pytest.FixtureRequest, tmp_path: Path) -> None:
-    uri = (tmp_path / "main.tf").as_uri()
-    client.text_document_did_open(types.DidOpenTextDocumentParams(types.TextDocumentItem(uri, "terraform", 1, TEXT)))
-    await asyncio.wait_for(client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 10)
-    (finding,) = client.diagnostics[uri]
+class Document:
+    """An open file in a module of its own."""
+
+    def __init__(self, client, folder, text):
+        self.client = client
+        self.text = text
+        self.uri = (folder / "main.tf").as_uri()
+        self.id = types.TextDocumentIdentifier(self.uri)
+        item = types.TextDocumentItem(self.uri, "terraform", 1, text)
+        client.text_document_did_open(types.DidOpenTextDocumentParams(item))
+
+    def at(self, code):
+        """Returns where some code starts. The line has to be ASCII."""
+        *lines, start = self.text[: self.text.index(code)].split("\n")
+        return types.Position(len(lines), len(start))
+
+    async def next_findings(self):
+        self.client.diagnostics.pop(self.uri, None)
+        while self.uri not in self.client.diagnostics:
+            await asyncio.wait_for(self.client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 10)
+        return self.client.diagnostics[self.uri]
+
+    async def action(self, title, position, **context):
+        cursor = types.Range(position, position)
+        params = types.CodeActionParams(self.id, cursor, types.CodeActionContext([], **context))
+        actions = await self.client.text_document_code_action_async(params)
+        (action,) = (action for action in actions if action.title.startswith(title))
+        return action
+
+    def edits(self, action):
+        """Returns an action's edits, which have to be in the form that the editor has declared."""
+        if self.client.capabilities.workspace.workspace_edit.document_changes:
+            (change,) = action.edit.document_changes
+            return change.edits
+        return action.edit.changes[self.uri]
+
+    def after(self, action):
+        """Returns the text after an action. Its edits have to be within single lines of ASCII."""
+        lines = self.text.split("\n")
+        for edit in sorted(self.edits(action), key=lambda edit: edit.range.start, reverse=True):
+            start, end = edit.range.start, edit.range.end
+            line = lines[start.line]
+            lines[start.line] = line[: start.character] + edit.new_text + line[end.character :]
+        return "\n".join(lines)
+
+
+@in_session
+async def test_a_finding_and_its_fix(client, request, tmp_path):
+    document = Document(client, tmp_path, TEXT)
+    (finding,) = await document.next_findings()
     assert finding.range.start == types.Position(1, COLUMNS[request.node.callspec.params["client"]])
 
-    document, context = types.TextDocumentIdentifier(uri), types.CodeActionContext([finding])
-    action, *_ = (
-        await client.text_document_code_action_async(types.CodeActionParams(document, finding.range, context)) or ()
-    )
-    assert isinstance(action, types.CodeAction)
-    assert action.edit
-    (edit,) = action.edit.changes[uri] if action.edit.changes else action.edit.document_changes[0].edits
-
+    (edit,) = document.edits(await document.action("Use `var.l[*].a`", finding.range.start))
     change = types.TextDocumentContentChangePartial(edit.range, edit.new_text)
     client.text_document_did_change(
-        types.DidChangeTextDocumentParams(types.VersionedTextDocumentIdentifier(2, uri), [change])
+        types.DidChangeTextDocumentParams(types.VersionedTextDocumentIdentifier(2, document.uri), [change])
     )
-    await asyncio.wait_for(client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 10)
-    assert not client.diagnostics[uri]
+    assert not await document.next_findings()
     assert not client.messages
+
+
+@in_session
+async def test_hover(client, tmp_path):
+    document = Document(client, tmp_path, HOSTS + SPLAT)
+    hover = await client.text_document_hover_async(types.HoverParams(document.id, document.at("[*]")))
+    assert hover.contents.kind == client.capabilities.text_document.hover.content_format[0]
+    assert hover.contents.value.startswith("The `name` of each")
+
+
+@in_session
+@pytest.mark.parametrize(
+    ("old", "title", "new"),
+    [(SPLAT, "Convert to a `for`", LOOP), (LOOP, "Convert to a splat", SPLAT)],
+    ids=["to for", "to splat"],
+)
+async def test_conversion(client, tmp_path, old, title, new):
+    document = Document(client, tmp_path, HOSTS + old)
+    assert document.after(await document.action(title, document.at("var.hosts"))) == HOSTS + new
+
+
+@in_session
+async def test_completion(client, tmp_path):
+    document = Document(client, tmp_path, HOSTS + SPLAT.replace("name }", " }"))
+    dot = document.at(". }")
+    params = types.CompletionParams(document.id, types.Position(dot.line, dot.character + 1))
+    assert [item.label for item in await client.text_document_completion_async(params)] == ["name"]
+
+
+@in_session
+async def test_definition(client, tmp_path):
+    document = Document(client, tmp_path, HOSTS + SPLAT)
+    params = types.DefinitionParams(document.id, document.at("name }"))
+    (location,) = await client.text_document_definition_async(params)
+    assert location.range.start == document.at("name = string")
+
+
+@in_session
+async def test_edits_are_resolved_later_if_the_editor_can(client, tmp_path):
+    document = Document(client, tmp_path, REFERENCES)
+    action = await document.action(
+        "Update all", document.at("for_each"), trigger_kind=types.CodeActionTriggerKind.Automatic
+    )
+    if client.capabilities.text_document.code_action.resolve_support:
+        assert action.edit is None
+        action = await client.code_action_resolve_async(action)
+    assert document.after(action) == REFERENCES.replace("data.aws_ami.a[*]", "values(data.aws_ami.a)[*]")
 
 
 @pytest.mark.parametrize("is_killed", [True, False] if sys.platform != "win32" else [False])
