@@ -35,6 +35,11 @@ def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
     return SharedCause(owner_address(placed), part, has_repair=has_repair)
 
 
-def cause_in_variables(variables: Sequence[str]) -> SharedCause | None:
-    """Returns the cause that's the values of some variables together, None if there are none."""
-    return SharedCause(variables[0], tuple(variables[1:]), is_switch=True) if variables else None
+def cause_in_variables(variables: Sequence[str], block: str | None) -> SharedCause | None:
+    """Returns the cause that's the values of some variables together, None if there are none.
+
+    Each `block` that they switch off is a cause of its own, because repairing the uses of one leaves the others.
+    """
+    if not variables:
+        return None
+    return SharedCause(variables[0], (*variables[1:], block or ""), is_switch=True)

@@ -4,7 +4,7 @@ resource "terraform_data" "opt" {
   lifecycle { enabled = var.on }
 }
 locals {
-  a = terraform_data.opt.id # advised one(terraform_data.opt[*].id)
+  a = terraform_data.opt.id # becomes one(terraform_data.opt[*].id)
   b = [for o in terraform_data.opt : o.id] # advised terraform_data.opt[*].id
   c = "id-${try(terraform_data.opt[0].id, "none")}" # becomes "id-${try(terraform_data.opt.id, "none")}"
 }

@@ -1,0 +1,87 @@
+"""The cause of a missing instance is its block, not the variable that switches the block off."""
+
+import json
+import re
+
+import pytest
+
+CHECK = "check --baseline old.json --format concise"
+BLOCKS = """variable "on" { default = false }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+resource "terraform_data" "b" { count = var.on ? 1 : 0 }
+locals {
+  a     = terraform_data.a
+  b     = terraform_data.b
+  a_ids = terraform_data.a[*].id
+  b_ids = terraform_data.b[*].id
+}
+"""
+USES = [
+    "terraform_data.@[0].id",
+    '"id-${one(terraform_data.@[*].id)}"',
+    "element(terraform_data.@[*].id, 0)",
+    "one(terraform_data.@).id",
+    "[for o in terraform_data.@ : o.id][0]",
+    "element(local.@[*].id, 0)",
+    "local.@_ids[0]",
+]
+
+
+def output(name, code, block):
+    return f'output "{name}" {{ value = {code.replace("@", block)} }}\n'
+
+
+def places(ran):
+    return re.findall(r"(?m)^(\S+:\d+):\d+: warning\[fails-by-default\]", ran.out)
+
+
+def test_each_block_has_one_finding(splat_ls):
+    uses = [output(f"{block}{number}", use, block) for block in "ab" for number, use in enumerate(USES)]
+    splat_ls.write({"blocks.tf": BLOCKS, "uses.tf": "".join(uses)})
+    assert places(splat_ls("check")) == ["uses.tf:1", f"uses.tf:{len(USES) + 1}"]
+
+
+@pytest.mark.parametrize("use", USES)
+def test_a_baseline_only_accepts_further_uses_of_the_same_block(splat_ls, use):
+    splat_ls.write({"blocks.tf": BLOCKS, "old.tf": output("old", USES[0], "a")})
+    splat_ls(CHECK)
+    splat_ls.write({"new.tf": output("a", use, "a") + output("b", use, "b")})
+    assert places(splat_ls(CHECK)) == ["new.tf:2"]
+
+
+def test_a_comment_only_covers_its_own_block(splat_ls):
+    ignored = "# splat-ls: ignore[fails-by-default]\n" + output("old", USES[0], "a")
+    new = output("a", USES[1], "a") + output("b", USES[1], "b")
+    splat_ls.write({"blocks.tf": BLOCKS, "old.tf": ignored, "new.tf": new})
+    assert places(splat_ls("check")) == ["new.tf:2"]
+
+
+def test_the_blocks_of_a_called_module(splat_ls):
+    outputs = output("a", "terraform_data.@[*].id", "a") + output("b", "terraform_data.@[*].id", "b")
+    call = 'module "net" {\n  source = "./net"\n  on     = var.on\n}\nvariable "on" { default = false }\n'
+    uses = [output(f"use{number}", "module.net.@[0]", block) for number, block in enumerate("aab")]
+    splat_ls.write({"net/main.tf": BLOCKS + outputs, "main.tf": call, "uses.tf": "".join(uses)})
+    assert places(splat_ls("check")) == ["uses.tf:1", "uses.tf:3"]
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        ["[terraform_data.a[0].id, terraform_data.b[0].id]"],
+        ["coalescelist(\n    terraform_data.a[*].id)", "coalescelist(\n    terraform_data.b[*].id)"],
+    ],
+)
+def test_a_baseline_from_when_the_switch_was_the_cause(splat_ls, values):
+    """It has one entry for each distinct first line."""
+    outputs = [f'output "o{number}" {{\n  value = {value}\n}}\n' for number, value in enumerate(values)]
+    entry = {"path": "uses.tf", "code": "fails-by-default", "text": outputs[0].split("\n")[1].strip(), "count": 1}
+    baseline = json.dumps({"version": 1, "findings": [entry]})
+    splat_ls.write({"blocks.tf": BLOCKS, "uses.tf": "".join(outputs), "old.json": baseline})
+    assert len(places(splat_ls("check"))) == 2
+    assert splat_ls(CHECK).out == "No new findings in 2 files.\n"
+
+
+def test_a_loop_over_a_disabled_block_has_one_finding(splat_ls):
+    block = 'variable "on" { default = false }\nresource "terraform_data" "a" {\n  lifecycle { enabled = var.on }\n}\n'
+    splat_ls.write({"main.tofu": block + output("ids", "[for o in terraform_data.@ : o.id]", "a")})
+    assert splat_ls("check --statistics").out.startswith("1  single-value-splat\n1 finding")
