@@ -5,8 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.module.declaration import owner_address
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import address_length, prefix, whole_block
+from splat_ls.syntax.nodes import Traversal, walk
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,11 +38,27 @@ def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
     return SharedCause(owner_address(placed), part, has_repair=has_repair)
 
 
-def cause_in_variables(variables: Sequence[str], block: str | None) -> SharedCause | None:
+def cause_in_variables(variables: Sequence[str], site: ErrorSite) -> SharedCause | None:
     """Returns the cause that's the values of some variables together, None if there are none.
 
-    Each `block` that they switch off is a cause of its own, because repairing the uses of one leaves the others.
+    Each block that they switch off is a cause of its own, because repairing the uses of one leaves the others.
     """
     if not variables:
         return None
-    return SharedCause(variables[0], (*variables[1:], block or ""), is_switch=True)
+    return SharedCause(variables[0], (*variables[1:], _empty_block(site) or ""), is_switch=True)
+
+
+def _empty_block(site: ErrorSite) -> str | None:
+    """Returns the block that the failing value is made of: the `x` of `x[0].id`, `one(x).id` or `values(x)[*].id`."""
+    code = site.context.node
+    if provenance := site.provenance:
+        if provenance.calls:
+            # In `module.net.ids[0]`, the output stands for the block.
+            return ".".join([*provenance.calls, provenance.address or ""])
+        code = provenance.node  # `local.ids[0]`
+    for node in walk(code):
+        if isinstance(node, Traversal):
+            length = min(address_length(site.context, node) or 1, len(node.steps))  # A local's name is one step.
+            if block := whole_block(site.context, prefix(node, length)):
+                return block.address
+    return None

@@ -64,6 +64,11 @@ def counts(site: ErrorSite, recurrence: Failure | None) -> bool:
     return recurrence.is_certain or recurrence.kind.is_about_type  # A wrong type is wrong, whatever leads there.
 
 
+def is_written(module: Module, variable: str) -> bool:
+    """Returns whether somebody has chosen a variable's value, rather than left it off or empty."""
+    return _source_of(module, variable) is _Source.WRITTEN
+
+
 def is_unmade_choice(site: ErrorSite, deciding_values: Sequence[Value]) -> bool:
     """Returns whether the failing code picks one of several unset alternatives. Every caller sets one of them."""
     unset = [value for value in deciding_values if value.data in (None, "")]

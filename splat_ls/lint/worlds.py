@@ -20,6 +20,8 @@ from splat_ls.diagnose.call_problems import CallProblem, is_wrong_splat_for_any_
 from splat_ls.diagnose.default_errors import deciding_variables
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.phrases import as_clause, as_code
+from splat_ls.diagnose.shared_cause import cause_in_variables
+from splat_ls.diagnose.value_policy import is_written
 from splat_ls.diagnose.value_source import reads_only_defaults, tfvars_files
 from splat_ls.lint.rule import Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
@@ -61,8 +63,12 @@ class Reported:
 def in_plan(reported: Reported, site: ErrorSite) -> Reported:
     """Adapts the violation for a failure that only defaults and tfvars cause. Another plan may work."""
     assert site.for_any_caller
-    variables = tuple(deciding_variables(site, site.for_any_caller.module))
+    module = site.for_any_caller.module
+    variables = tuple(deciding_variables(site, module))
     violation = replace(reported.violation, variables=variables)
+    if violation.cause is None and not all(is_written(module, variable) for variable in variables):
+        # A block that's off also leaves `concat(["a"], x[*].id)` too short.
+        violation = replace(violation, cause=cause_in_variables(variables, site))
     return replace(reported, violation=violation, severity=Severity.WARNING, world=World.PLAN)
 
 

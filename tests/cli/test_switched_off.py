@@ -56,6 +56,14 @@ def test_a_comment_only_covers_its_own_block(splat_ls):
     assert places(splat_ls("check")) == ["new.tf:2"]
 
 
+def test_a_list_that_the_block_leaves_too_short_has_the_same_cause(splat_ls):
+    short = output("short", 'concat(["a"], terraform_data.@[*].id)[1]', "a")
+    splat_ls.write({"blocks.tf": BLOCKS, "uses.tf": short})
+    assert "type-mismatch" in splat_ls("check").out
+    splat_ls.write({"old.tf": "# splat-ls: ignore[fails-by-default]\n" + output("old", USES[0], "a")})
+    assert splat_ls("check").status == 0
+
+
 def test_the_blocks_of_a_called_module(splat_ls):
     outputs = output("a", "terraform_data.@[*].id", "a") + output("b", "terraform_data.@[*].id", "b")
     call = 'module "net" {\n  source = "./net"\n  on     = var.on\n}\nvariable "on" { default = false }\n'
