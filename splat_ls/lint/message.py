@@ -34,6 +34,10 @@ class Message:
         return f"{sentence} ({self.catch})" if self.catch else sentence
 
     @property
+    def depends_on_values(self) -> bool:
+        return bool(self.files or self.defaults or self.condition or self.needs_arguments)
+
+    @property
     def _source(self) -> str | None:
         if self.files:
             return _listed(self.files)

@@ -81,6 +81,15 @@ def test_the_finding_of_another_environment_does_not_flicker(tmp_path):
         assert messages(editor) == [OFF_IN_PROD]
 
 
+def test_a_repaired_environment_loses_its_finding(tmp_path):
+    write(tmp_path, FILES)
+    editor = Editor(tmp_path)
+    prod = editor.open("envs/prod.tfvars", WORKING.replace("true", "false"))
+    file = editor.open("main.tf", MODULE)
+    prod.replace("false", "true")
+    assert file.codes == []
+
+
 def test_a_listed_file_that_no_module_has(tmp_path):
     write(tmp_path, {**FILES, "m/in_child.tfvars": ""})
     editor = Editor(tmp_path, settings={"var-files": ["envs/dev.tfvars", "in_child.tfvars", "envs/pord.tfvars"]})
