@@ -309,3 +309,27 @@ output "object" {
 output "every" {
   value = [for id in var.ids : id]
 }
+
+### Objects whose attributes are only partly known, each as a list of one
+variable "settings" {
+  default = { days = 7 }
+}
+
+variable "backup" {
+  type    = map(any)
+  default = { name = "nightly" }
+}
+
+resource "terraform_data" "host" {
+  for_each = { db = { port = 5432, disk = { size = 50 } }, web = { port = 80 } }
+  input    = merge(each.value, { name = each.key, ports = each.value[*].port })
+}
+
+output "lists" {
+  value = {
+    host    = terraform_data.host["web"].input[*].name
+    written = merge(var.settings, { name = "a" })[*].name
+    passed  = merge(var.settings, { name = "a" })[*].days
+    backup  = var.backup[*].name
+  }
+}

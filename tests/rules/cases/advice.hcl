@@ -1,0 +1,53 @@
+### An object isn't a map, even if not all of its attributes are known
+locals { a = merge(var.any, { name = "a" })[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(var.any, { name = "a" })` is a single value
+#> unsafe: Use `[merge(var.any, { name = "a" }).name]`
+
+locals { a = merge(var.any, { name = "a" })[*].port }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(var.any, { name = "a" })` is a single value
+#> unsafe: Use `[merge(var.any, { name = "a" }).port]`
+
+locals { a = merge(var.any.defaults, var.any.overrides)[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…var.any.defaults, var.any.overrides)` is a single value
+#> unsafe: Use `[merge(var.any.defaults, var.any.overrides).name]`
+
+locals { a = merge(var.sites, { name = { name = "a" } })[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…var.sites, { name = { name = "a" } })` is a single value
+#> unsafe: Use `[merge(var.sites, { name = { name = "a" } }).name]`
+
+resource "terraform_data" "this" {
+  for_each = { db = { name = "a", disk = { name = "b" } }, web = { name = "c" } }
+  input    = [each.value[*].name, each.value[*]]
+#>            ^^^^^^^^^^^^^^^^^^ hint single-value-splat: `each.value` is a single value
+#> manual: Use `[each.value.name]`
+#>                                ^^^^^^^^^^^^^ hint single-value-splat: `each.value` is a single value
+#> manual: Use `[each.value]`
+}
+
+variable "backup" {
+  type    = map(any)
+  default = { name = "nightly" }
+}
+locals { a = var.backup[*].name }
+
+### These still are maps
+locals { a = merge(var.sites, { extra = var.sites["eu"] })[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…var.sites, { extra = var.sites["eu"] })` is an object, not a list
+#> unsafe: Use `values(merge(var.sites, { extra = var.sites["eu"] }))[*].name`
+#> update: Use `[for o in merge(var.sites, { extra = var.sites["eu"] }) : o.name]`
+#> update: Use `{ for k, o in merge(var.sites, { extra = var.sites["eu"] }) : k => o.name }` (keeps the keys)
+
+locals { a = { for key, site in var.any : key => site }[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…key, site in var.any : key => site }` is an object, not a list
+#> unsafe: Use `values({ for key, site in var.any : key => site })[*].name`
+#> update: Use `[for o in { for key, site in var.any : key => site } : o.name]`
+#> update: Use `{ for k, o in { for key, site in var.any : key => site } : k => o.name }` (keeps the keys)
+
+resource "terraform_data" "this" {
+  for_each = { eu = { db = { port = 1 } }, us = { web = { port = 2 } } }
+  input    = each.value[*].port
+#>           ^^^^^^^^^^^^^^^^^^ error map-splat: `each.value` is an object, not a list
+#> manual: Use `values(each.value)[*].port`
+#> manual: Use `[for o in each.value : o.port]`
+#> manual: Use `{ for k, o in each.value : k => o.port }` (keeps the keys)
+}
