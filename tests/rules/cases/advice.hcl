@@ -51,3 +51,17 @@ resource "terraform_data" "this" {
 #> manual: Use `[for o in each.value : o.port]`
 #> manual: Use `{ for k, o in each.value : k => o.port }` (keeps the keys)
 }
+
+### Brackets that `flatten` removes later
+locals { a = flatten([for host in var.hosts : [host.nics[*].ip]]) }
+
+locals { ips = [for host in var.hosts : var.on ? [host.nics[*].ip] : []] }
+output "a" { value = flatten(concat(local.ips, var.names)) }
+
+locals { a = flatten([for host in var.hosts : { ips = [host.nics[*].ip] }]) }
+#>                                                    ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `host.nics[*].ip` (without the brackets)
+
+output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
+#>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `host.nics[*].ip` (without the brackets)

@@ -479,3 +479,13 @@ output "one" {
 output "entries" {
   value = [for key, value in terraform_data.vpc : key if value != null]
 }
+
+### Brackets in a loop that's flattened
+variable "teams" {
+  type    = list(object({ members = list(object({ name = string })) }))
+  default = [{ members = [{ name = "a" }, { name = "b" }] }]
+}
+
+output "names" {
+  value = join(",", flatten([for team in var.teams : [team.members[*].name]]))
+}
