@@ -65,3 +65,18 @@ locals { a = flatten([for host in var.hosts : { ips = [host.nics[*].ip] }]) }
 output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
 #>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `host.nics[*].ip` (without the brackets)
+
+### Nothing catches the last argument of `try`
+resource "terraform_data" "other" { count = var.off ? 1 : 0 }
+locals { a = try(terraform_data.off[0].id, terraform_data.other[0].id) }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `one(terraform_data.other[*].id)`
+
+locals { a = try(terraform_data.maybe[0].id, terraform_data.off[0].id) }
+
+locals { a = try(try(terraform_data.off[0].id, terraform_data.off[1].id), "") }
+
+### `coalescelist` returns a list, whatever is known of its arguments
+resource "aws_lb" "this" { subnets = ["${coalescelist(var.any, terraform_data.three[*].id)}"] }
+#>                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `coalescelist(var.any, terraform_data.three[*].id)` (without the brackets)

@@ -70,3 +70,11 @@ resource "terraform_data" "web" {
 resource "terraform_data" "record" {
   count = length(flatten(terraform_data.web[*].output)) # reported
 }
+
+### All arguments of `try` fail
+variable "on" { default = false }
+resource "terraform_data" "public" { count = var.on ? 1 : 0 }
+resource "terraform_data" "private" { count = var.on ? 1 : 0 }
+output "id" {
+  value = try(terraform_data.public[0].id, terraform_data.private[0].id) # advised try(terraform_data.public[0].id, one(terraform_data.private[*].id))
+}
