@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.fixes.fix import Fix, proven
+from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.readers import parameter_for
+from splat_ls.semantic.readers import direct_uses, parameter_for
 from splat_ls.semantic.references import BlockReference
 from splat_ls.semantic.splats import Splat, plain_splat
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, Traversal, Tuple, Unary
+from splat_ls.value.value import Tristate
 
 
 def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
@@ -28,19 +29,33 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
         return  # Nobody means `[null, "a"]` by `[x[0].id, "a"]`, and operators and steps fail for null, too.
     elif is_optional:
-        yield proven(replace_node(context, f"one({every})"))
+        yield _unless_required(proven(replace_node(context, f"one({every})")), context)
     else:
-        yield replace_node(context, f"try({context.text}, null)")
+        yield _unless_required(replace_node(context, f"try({context.text}, null)"), context)
+
+
+def _unless_required(fix: Fix | None, replaced: Context) -> Fix | None:
+    """Keeps a fix that gives null out of the message if a provider gets that: `policy_arn = x[0].arn`.
+
+    Null fails if the argument is required, and the providers' tables don't say which are.
+    """
+    for use in direct_uses(replaced):
+        block = use.placed.blocks[0]
+        has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
+        if has_provider and use.consumer is None and use.by_default.guard.reach is not Tristate.NO:
+            return guess(fix, "if it's optional")
+    return fix
 
 
 def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
     """Yields the fixes for the splat in `element(x[*].id, 0)`."""
     match context.consumer:
-        case Call(name="element", arguments=(_, index)) as call:
+        case Call(name="element", arguments=(_, index)):
+            call = context.outer.parent
             splat = plain_splat(context)
             if splat and has_at_most_one(splat) and context.value(index).data == 0:
-                yield replace_node(context, f"one({context.text})", call)
-            yield replace_node(context, f"try({context.placed.text_of(call)}, null)", call)
+                yield _unless_required(replace_node(call, f"one({context.text})"), call)
+            yield _unless_required(replace_node(call, f"try({call.text}, null)"), call)
 
 
 def null_collection_fix(context: Context) -> Fix | None:

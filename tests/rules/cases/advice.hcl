@@ -66,6 +66,20 @@ output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
 #>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `host.nics[*].ip` (without the brackets)
 
+### Null fails if a provider requires the argument
+resource "aws_iam_role_policy_attachment" "this" { policy_arn = terraform_data.off[0].id }
+#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
+
+resource "aws_iam_role_policy_attachment" "this" { policy_arn = element(terraform_data.off[*].id, 0) }
+#>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
+#> guess: Use `try(element(terraform_data.off[*].id, 0), null)` (if it's optional)
+
+resource "terraform_data" "this" { input = terraform_data.off[0].id }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `one(terraform_data.off[*].id)`
+
 ### Nothing catches the last argument of `try`
 resource "terraform_data" "other" { count = var.off ? 1 : 0 }
 locals { a = try(terraform_data.off[0].id, terraform_data.other[0].id) }
