@@ -21,6 +21,8 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
     items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
     if unbracketed := without_brackets(items[0], current_syntax(items[0])):
         yield proven(unbracketed)
+        if items[0].value().each.is_sequence:
+            yield replace_node(context, f"flatten({current_syntax(items[0])})")  # `[x[*].ips]`
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))

@@ -66,6 +66,21 @@ output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
 #>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `host.nics[*].ip` (without the brackets)
 
+### Two levels of lists too many
+locals { a = join(",", [var.teams[*].users]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `flatten(var.teams[*].users)`
+
+### Brackets would nest a fallback that's a list
+locals { settings = { group = "sg-1" } }
+resource "aws_instance" "this" { vpc_security_group_ids = try(local.settings["group"], ["sg-0"]) }
+#>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `vpc_security_group_ids` takes a set, not a string
+
+locals { settings = { group = "sg-1" } }
+resource "aws_instance" "this" { vpc_security_group_ids = try(local.settings["group"], "sg-0") }
+#>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `vpc_security_group_ids` takes a set, not a string
+#> update: Use `[try(local.settings["group"], "sg-0")]`
+
 ### Null fails if a provider requires the argument
 resource "aws_iam_role_policy_attachment" "this" { policy_arn = terraform_data.off[0].id }
 #>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false

@@ -71,6 +71,15 @@ resource "terraform_data" "record" {
   count = length(flatten(terraform_data.web[*].output)) # reported
 }
 
+### Brackets around a splat of lists are two levels too many
+variable "cards" {
+  type    = list(object({ addresses = list(string) }))
+  default = [{ addresses = ["10.0.0.9"] }]
+}
+output "resolvers" {
+  value = join(",", [var.cards[*].addresses]) # advised join(",", flatten(var.cards[*].addresses))
+}
+
 ### All arguments of `try` fail
 variable "on" { default = false }
 resource "terraform_data" "public" { count = var.on ? 1 : 0 }
