@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
+from functools import partial
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.map_keys import skipped_key
@@ -16,11 +17,13 @@ from splat_ls.intent.switches import has_at_most_one
 from splat_ls.intent.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.semantic.references import definition, number_of, prefix
+from splat_ls.semantic.splats import Splat
 from splat_ls.splat.render import equivalent_steps
-from splat_ls.splat.site import Role
+from splat_ls.splat.site import Role, step_name
 from splat_ls.syntax.identifiers import is_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For, Traversal, has_splat
 from splat_ls.value.type import Kind
+from splat_ls.value.value import Provenance
 
 
 def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
@@ -41,6 +44,9 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     if skipped := skipped_key(site):
         yield from own_element(context, skipped.collection, skipped.steps)
 
+    if site.splat and _holds_attribute(site.splat, site.name):
+        yield replace_node(context, site.splat.source_code + site.splat.steps_code(at + 1))
+
     name = similar_attribute(site.failure.actual, site.name)
     if name and is_name(name):
         step = f".{name}" if isinstance(site.step, AttributeStep) else f'["{name}"]'
@@ -50,15 +56,40 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         else:
             yield fix  # `members` may be something else than `member`, and `gid` than `uid`.
     elif site.iterator:
-        # The element's type is unknown, so any name passes after `value`.
-        fix = replace_node(context, f"{site.iterator}.value{steps}")
-        resembles_value = bool(get_close_matches(site.name, ["value"]))
-        if resembles_value and at + 1 < len(node.steps):
-            yield guess(fix, "if it's an attribute")  # `disk.slue.size` is probably a garbled `disk.value.size`.
-        elif resembles_value or ".value" in steps:
-            yield fix  # In `disk.val` and `disk.size.value`, the author may have tried to write `value`.
-        else:
-            yield proven(fix)
+        yield _with_value(site)
+
+
+def _with_value(site: ErrorSite) -> Fix | None:
+    """Returns the fix for `disk.size`, where the element's type is unknown, so that any name passes after `value`."""
+    context = site.context
+    node, _ = site.position
+    assert site.name is not None
+    steps = partial(equivalent_steps, node, context.source_text)
+    element = f"{site.iterator}.value"
+    if "value".startswith(site.name):
+        return replace_node(context, element + steps(1))  # `disk.val`
+    for at, step in enumerate(node.steps):
+        if step_name(step) == "value":
+            return replace_node(context, element + steps(0, at) + steps(at + 1))  # `disk.size.value`
+    fix = replace_node(context, element + steps(0))
+    if get_close_matches(site.name, ["value"]):
+        return guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
+    return proven(fix)
+
+
+def _holds_attribute(splat: Splat, name: str) -> bool:
+    """Returns whether a splat is like `var.subnet_ids[*].id`, whose strings are the attribute's values already."""
+    source = splat.source_value
+    if not source.is_sequence or not source.each.is_primitive or len(splat.site.each_steps) != 1:
+        return False
+    match source.provenance_within:
+        case Provenance(node=Traversal(steps=(*_, last)) | For(body=Traversal(steps=(*_, last)))):
+            if read := step_name(last):
+                return read.endswith(name)  # `subnets = aws_subnet.private[*].id`
+    if splat.source_text.endswith(f"{name}s"):
+        return True
+    # Strings in `var.subnets` are most likely IDs, but not those in `var.subnet_names`.
+    return name == "id" and not splat.source_text.endswith(("arns", "cidrs", "names"))
 
 
 def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:

@@ -66,10 +66,48 @@ output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
 #>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `host.nics[*].ip` (without the brackets)
 
+### Strings that are the attribute's values already
+variable "subnet_arns" { type = list(string) }
+locals {
+  a = var.subnet_arns[*].arn
+#>    ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `arn`
+#> manual: Use `var.subnet_arns`
+  b = var.subnet_arns[*].id
+#>    ^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
+  c = var.zones[*].id
+#>    ^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
+#> manual: Use `var.zones`
+  d = var.zones[*].length
+#>    ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `length`
+}
+
+locals {
+  servers = aws_instance.web[*].arn
+  a       = local.servers[*].arn
+#>          ^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `arn`
+#> manual: Use `local.servers`
+  b       = local.servers[*].id
+#>          ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
+}
+
 ### Two levels of lists too many
 locals { a = join(",", [var.teams[*].users]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `flatten(var.teams[*].users)`
+
+### An attempt at `value` isn't an attribute of the element
+resource "terraform_data" "this" {
+  for_each = var.any
+  input    = [each.val, each.val.size, each.limits.value.depth, each.volume]
+#>            ^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> manual: Use `each.value`
+#>                      ^^^^^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> manual: Use `each.value.size`
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> manual: Use `each.value.limits.depth`
+#>                                                              ^^^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
+#> guess: Use `each.value.volume` (if it's an attribute)
+}
 
 ### Brackets would nest a fallback that's a list
 locals { settings = { group = "sg-1" } }

@@ -80,6 +80,13 @@ output "resolvers" {
   value = join(",", [var.cards[*].addresses]) # advised join(",", flatten(var.cards[*].addresses))
 }
 
+### The strings are the IDs already
+resource "terraform_data" "net" { count = 2 }
+locals { subnets = terraform_data.net[*].id }
+output "ids" {
+  value = local.subnets[*].id # advised local.subnets
+}
+
 ### All arguments of `try` fail
 variable "on" { default = false }
 resource "terraform_data" "public" { count = var.on ? 1 : 0 }
