@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.fixes.fix import Fix, guess, proven
+from splat_ls.fixes.fix import Fix, for_update, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.instance_keys import is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.intent.switches import has_at_most_one
 from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
-from splat_ls.semantic.references import canonical, whole_block
-from splat_ls.semantic.splats import plain_splat
-from splat_ls.syntax.nodes import Expression, For, Interpolation, Tuple, children
+from splat_ls.semantic.references import canonical, exact_address, indexed_list, whole_block
+from splat_ls.semantic.splats import Splat, plain_splat
+from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tuple, children, unwrap
 
 
 def own_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
@@ -40,6 +40,24 @@ def likely_element(context: Context, collection: Expression, steps: str) -> Iter
     block = whole_block(context, collection)
     if block and block.repetition is Repetition.FOR_EACH and own_repetition(context, Repetition.FOR_EACH):
         yield guess(replace_node(context, f"{code}[each.key]{steps}"), "if the keys match")
+
+
+def own_instance(splat: Splat) -> Fix | None:
+    """Returns the fix that writes `x[each.key].id` for `element(x[*].id, count.index)`, if `x` has the block's keys."""
+    context = splat.context
+    site = splat.site
+    if "each.key" not in own_keys(context, site.source):
+        return None
+    for node, index in context.attribute.nodes(Traversal):
+        indexed = indexed_list(index)
+        if indexed is None or exact_address(node) != "count.index":
+            continue
+        items, item = indexed
+        match unwrap(items):
+            case Traversal(steps=steps) if splat.star in steps:
+                code = f"{splat.source_code}[each.key]{splat.steps_code(site.marker + 1, len(steps))}"
+                return for_update(replace_node(context, code, item))
+    return None
 
 
 def is_in_same_string(context: Context, code: str) -> bool:

@@ -66,6 +66,98 @@ output "a" { value = [for host in var.hosts : [host.nics[*].ip]] }
 #>                                            ^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `host.nics[*].ip` (without the brackets)
 
+### With one instance at most, a legacy splat's index picks that instance
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+resource "terraform_data" "this" {
+  count = var.on ? 1 : 0
+  input = [aws_instance.maybe.*.ipv6_addresses[0], aws_instance.maybe.*.ipv6_addresses[count.index]]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `aws_instance.maybe[0].ipv6_addresses`
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[count.index]` applies to the whole list, not to each element
+#> safe: Use `aws_instance.maybe[count.index].ipv6_addresses`
+}
+
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+locals { a = aws_instance.maybe.*.ipv6_addresses[var.size] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[var.size]` applies to the whole list, not to each element
+#> manual: Use `aws_instance.maybe[var.size].ipv6_addresses`
+#> alternative: Use `aws_instance.maybe[*].ipv6_addresses[var.size]` (for each element)
+
+locals { a = aws_instance.web.*.ipv6_addresses[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> manual: Use `aws_instance.web[0].ipv6_addresses`
+#> alternative: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
+
+### Only for a resource's attribute that's known to be a list may the index be meant for each element
+locals { a = other_thing.two.*.id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `other_thing.two[0].id`
+
+locals { a = var.any.*.id[0] }
+#>           ^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `(var.any[*].id)[0]`
+#> manual: Use `var.any[*].id[0]` (for each element)
+
+### Only the author can choose between one instance and all of them
+resource "aws_instance" "this" { vpc_security_group_ids = [terraform_data.site.id] }
+#>                                                         ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> update: Use `values(terraform_data.site)[*].id` without the brackets
+
+resource "aws_instance" "this" { vpc_security_group_ids = [terraform_data.three.id] }
+#>                                                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> update: Use `terraform_data.three[*].id` without the brackets
+#> guess: Use `terraform_data.three[0].id` (only the first)
+
+### Only the author can drop a key that names an instance
+locals { a = terraform_data.single["eu"].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> update: Use `terraform_data.single.id`
+
+locals { a = terraform_data.single[1].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> update: Use `terraform_data.single.id`
+
+locals { a = [for name in var.names : terraform_data.single[name].id] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> update: Use `terraform_data.single.id`
+
+locals { a = terraform_data.one["eu"].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it has no `["eu"]`
+#> update: Use `terraform_data.one[0].id`
+
+locals { a = terraform_data.single[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
+#> unsafe: Use `terraform_data.single.id`
+
+### After both blocks have gone from `count` to `for_each`
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = element(terraform_data.named[*].id, count.index)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `terraform_data.named[each.key].id` for the whole call
+#>                                               ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> update: Use `terraform_data.named[each.key].id` for the whole call
+}
+
+resource "terraform_data" "this" {
+  for_each = terraform_data.site
+  input    = terraform_data.site.*.id[count.index]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> update: Use `terraform_data.site[each.key].id`
+#>                                    ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> update: Use `terraform_data.site[each.key].id` for the whole expression
+}
+
+resource "terraform_data" "this" {
+  for_each = toset(var.names)
+  input    = element(terraform_data.site[*].id, count.index)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id`
+#> manual: Use `[for o in terraform_data.site : o.id]`
+#>                                              ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> update: Use `index(var.names, each.value)`
+}
+
 ### Strings that are the attribute's values already
 variable "subnet_arns" { type = list(string) }
 locals {

@@ -37,7 +37,7 @@ resource "terraform_data" "this" {
   for_each = toset(var.names)
   input    = terraform_data.single[count.index].id
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
-#> unsafe: Use `terraform_data.single.id`
+#> update: Use `terraform_data.single.id`
 }
 
 resource "terraform_data" "this" { for_each = distinct(terraform_data.three[*].id) }

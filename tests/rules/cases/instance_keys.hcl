@@ -11,7 +11,7 @@ resource "terraform_data" "solo" { count = length(["a"]) }
 locals { a = [terraform_data.solo.id] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.solo` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.solo[0].id`
-#> unsafe: Use `terraform_data.solo[*].id` without the brackets
+#> update: Use `terraform_data.solo[*].id` without the brackets
 
 resource "terraform_data" "this" {
   count = var.on ? 1 : 0
@@ -180,7 +180,7 @@ locals { a = try(upper(terraform_data.maybe[*].id), "") }
 ### All instances
 locals { a = [terraform_data.site.id] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
-#> unsafe: Use `values(terraform_data.site)[*].id` without the brackets
+#> update: Use `values(terraform_data.site)[*].id` without the brackets
 
 locals { a = "ids: ${terraform_data.site.id}" }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
@@ -588,7 +588,7 @@ locals { a = [aws_vpc.main[var.field].Owner, aws_vpc.main[var.name]] }
 resource "other_thing" "main" {}
 locals { a = [for key in var.names : [other_thing.main[key].name, other_thing.main[key]]] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `other_thing.main` is a single resource, so it takes no index
-#> unsafe: Use `other_thing.main.name`
+#> update: Use `other_thing.main.name`
 
 resource "aws_vpc" "main" {}
 locals { a = { for name in var.names : name => aws_vpc.main[name] } }
@@ -598,11 +598,11 @@ locals { a = { for name in var.names : name => aws_vpc.main[name] } }
 resource "aws_vpc" "main" {}
 locals { a = [for name in ["tags", "web"] : aws_vpc.main[name].id] }
 #>                                          ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_vpc.main` is a single resource, so it takes no index
-#> unsafe: Use `aws_vpc.main.id`
+#> update: Use `aws_vpc.main.id`
 
 locals { a = terraform_data.single[var.name].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
-#> unsafe: Use `terraform_data.single.id`
+#> update: Use `terraform_data.single.id`
 
 locals { a = try(terraform_data.single[var.size].id, "none") }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index (the fallback always wins)

@@ -80,11 +80,27 @@ output "resolvers" {
   value = join(",", [var.cards[*].addresses]) # advised join(",", flatten(var.cards[*].addresses))
 }
 
+### Both blocks have gone from `count` to `for_each`
+variable "zones" { default = ["b", "a"] }
+resource "terraform_data" "net" { for_each = toset(var.zones) }
+resource "terraform_data" "link" {
+  for_each = toset(var.zones)
+  input    = element(terraform_data.net[*].id, count.index) # advised terraform_data.net[each.key].id
+}
+
 ### The strings are the IDs already
 resource "terraform_data" "net" { count = 2 }
 locals { subnets = terraform_data.net[*].id }
 output "ids" {
   value = local.subnets[*].id # advised local.subnets
+}
+
+### Only the author can drop a key, or take all instances for one
+resource "terraform_data" "single" {}
+resource "terraform_data" "group" { for_each = toset(["admin", "web"]) }
+locals {
+  first  = terraform_data.single["one"].id # advised terraform_data.single.id
+  groups = join(",", [terraform_data.group.id]) # advised join(",", values(terraform_data.group)[*].id)
 }
 
 ### All arguments of `try` fail

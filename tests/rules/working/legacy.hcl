@@ -175,3 +175,19 @@ output "vpc" {
 output "subnets" {
   value = ["${terraform_data.subnet.*.id}"] # expected bracketed-splat: the output is a list of lists
 }
+
+### The list of the only instance
+variable "signed" {
+  type    = bool
+  default = true
+}
+
+resource "terraform_data" "keys" {
+  count = var.signed ? 1 : 0
+  input = ["red", "green"]
+}
+
+resource "terraform_data" "record" {
+  count = var.signed ? 2 : 0
+  input = upper(element(terraform_data.keys.*.input[0], count.index))
+}
