@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from splat_ls.fixes.fix import Fix, for_update, proven
+from splat_ls.fixes.fix import SORTED_BY_KEY, Fix, for_update, proven
 from splat_ls.fixes.replace import key_and_element_names, replace_node
 from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_position, key_list, shows_order
 from splat_ls.semantic.context import Context
@@ -50,7 +50,7 @@ def list_fixes(context: Context, source: Expression, steps: str, rest: str = "")
         return
 
     # Only "Update all references" knows that the block had `count`, and so which order callers and states expect.
-    by_key = replace_node(context, values + rest, remark="sorted by key")
+    by_key = replace_node(context, values + rest, remark=SORTED_BY_KEY)
     in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)
     if is_used_by_position(context):

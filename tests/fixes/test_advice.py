@@ -232,3 +232,10 @@ def test_object_for_a_list(argument, message):
 )
 def test_a_set_gets_no_index_with_an_older_provider(value, advice):
     assert only_finding('provider "aws" { version = "~> 5.0" }\n' + instance() + local(value)).replacement == advice
+
+
+def test_message_says_that_values_changes_a_known_order():
+    assert only_finding('output "ids" { value = aws_vpc.named[*].id }').full_message.endswith(
+        "use `values(aws_vpc.named)[*].id` (sorted by key)"
+    )
+    assert only_finding(local("aws_vpc.site[*].id")).full_message.endswith("use `values(aws_vpc.site)[*].id`")
