@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from splat_ls.module.locations import locate
 from tests.module.support import module_of
 
 
@@ -17,3 +18,9 @@ def test_the_strings_of_defaults_and_tfvars_are_text(text):
 def test_keys_can_repeat():
     module = module_of({"a.tf.json": '{"locals": {"a": 1, "//": "note"}, "locals": {"b": 2}}'})
     assert module.addresses == {"local.a", "local.b"}
+
+
+def test_declaration_is_located_at_its_key():
+    text = '{"variable": {"last": {}}, "output": {"first": {"value": "last"}, "last": {"value": 2}}}'
+    _, span = locate(module_of({"main.tf.json": text}), "output.last")
+    assert text[span.start :] == '"last": {"value": 2}}}'
