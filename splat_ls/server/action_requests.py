@@ -10,7 +10,7 @@ from typing import Final
 from lsprotocol import types
 
 from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, Action, ModuleFindings, actions, is_wanted
-from splat_ls.ide.update_references import broken_references, has_invalid_for_each
+from splat_ls.ide.update_references import broken_references, has_invalid_for_each, reminder
 from splat_ls.lint.checker import in_file
 from splat_ls.lint.finding import Finding
 from splat_ls.module.file_names import module_folder
@@ -50,8 +50,7 @@ class CodeActions:
         if not is_automatic:
             self.invalidate()
             self._workspace.all_settings.clear()  # The editor may not have reported a change of the settings.
-        resolvable = capability(self._client, "text_document.code_action.resolve_support.properties") or ()
-        module_findings = partial(self._module_findings, file) if is_automatic and "edit" in resolvable else None
+        module_findings = partial(self._module_findings, file) if is_automatic and self._can_resolve("edit") else None
         for range_ in (params.range, *(diagnostic.range for diagnostic in context.diagnostics)):
             found = self._actions(file, file.mapper.span(range_), context.only or (), module_findings)
             if offered := [self._convert(action, file) for action in found if self._can_offer(action)]:
@@ -75,8 +74,15 @@ class CodeActions:
             edits = {}
             message = "This edits an installed module, so nothing was updated."
         action.edit = self._workspace_edit(edits)
-        action.command = to_lsp.message_command(action.title, message)
+        if self._can_resolve("command"):
+            action.command = to_lsp.message_command(action.title, message)
+        elif message and message != reminder(address):  # The command that the action has only shows the reminder.
+            self._notices.show(types.MessageType.Info, message)
         return action
+
+    def _can_resolve(self, name: str) -> bool:
+        """Returns whether `codeAction/resolve` may change a property of an action."""
+        return name in (capability(self._client, "text_document.code_action.resolve_support.properties") or ())
 
     def _module_findings(self, file: File) -> dict[str, list[Finding]]:
         paths = self._workspace.linted_files(module_folder(file.path))

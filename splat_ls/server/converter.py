@@ -14,13 +14,25 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
+class _ReceivedDiagnostic(types.Diagnostic):
+    """A client's diagnostic. Only its range is read, and `codeAction/resolve` returns its JSON unchanged."""
+
+    json: dict[str, object]
+
+
 def lenient_converter() -> Converter:
     """Returns pygls's converter, with hooks for enumerations, diagnostics and the client's capabilities."""
     converter: Converter = default_converter()  # type: ignore[no-untyped-call]
+    without_hooks = converter.copy()
 
     def diagnostic(value: dict[str, object], _: object) -> types.Diagnostic:
         """Only reads the range. Editors send back other servers' diagnostics, and an invalid one would fail."""
-        return types.Diagnostic(converter.structure(value["range"], types.Range), message="")
+        received = _ReceivedDiagnostic(converter.structure(value["range"], types.Range), message="")
+        received.json = value
+        return received
+
+    def diagnostic_json(value: types.Diagnostic) -> object:
+        return value.json if isinstance(value, _ReceivedDiagnostic) else without_hooks.unstructure(value)
 
     def text_document(value: dict[str, object], _: object) -> types.TextDocumentClientCapabilities:
         """Only reads the capabilities that are used. Converters for all of them would take 40 ms to build."""
@@ -35,6 +47,7 @@ def lenient_converter() -> Converter:
         )
 
     converter.register_structure_hook(types.Diagnostic, diagnostic)
+    converter.register_unstructure_hook(types.Diagnostic, diagnostic_json)
     converter.register_structure_hook(types.TextDocumentClientCapabilities, text_document)
     for lsp_type in types.ALL_TYPES_MAP.values():
         if isinstance(lsp_type, type) and issubclass(lsp_type, Enum):

@@ -8,7 +8,7 @@ from tests.server.editor import LITERALS, Editor
 from tests.support.terraform import write
 
 AUTOMATIC = 2
-RESOLVING = {"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit"]}}}
+RESOLVING = {"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit", "command"]}}}
 TITLE = "Update all references to `aws_eip.a`"
 BLOCK = 'resource "aws_eip" "a" { for_each = toset(["a", "b"]) }\n'
 IDS = 'output "ids" { value = aws_eip.a[*].id }\n'
@@ -69,6 +69,14 @@ def test_message_says_what_is_left(editor):
     assert message.endswith("Updated 2 of 3 references. The others are left to you.")
 
 
+def test_client_that_cannot_resolve_the_command_is_told_what_is_left(tmp_path):
+    editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit"]}}})
+    (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS + AMBIGUOUS))
+    assert editor.ask("codeAction/resolve", offered)["command"] == offered["command"]
+    (message,) = editor.messages
+    assert "Updated 2 of 3 references." in message
+
+
 def test_message_says_if_nothing_is_updated(editor):
     file = editor.open("main.tf", BLOCK + IDS + AMBIGUOUS)
     (offered,) = updates(file)
@@ -101,5 +109,5 @@ def test_other_actions_come_back_unchanged(editor, data):
     text = BLOCK + IDS
     action = editor.open("main.tf", text).actions(text.index("[*]"))[0]
     resolved = editor.ask("codeAction/resolve", {**action, "data": data})
-    assert (resolved["title"], resolved["edit"]) == (action["title"], action["edit"])
-    assert "diagnostics" not in resolved, "VS Code refuses one without a message"
+    assert action["diagnostics"]
+    assert {**resolved, "data": None} == {**action, "data": None}
