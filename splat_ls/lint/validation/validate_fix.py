@@ -8,7 +8,7 @@ Safe fixes aren't validated, since they keep the value.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from enum import Enum
 from itertools import islice
@@ -69,6 +69,8 @@ class _Problem(NamedTuple):
     context: Context
     is_independent: bool = False
     """Whether it's a mistake in its own right, which says nothing against the value that a fix gives it."""
+    operation: Hashable = None
+    """For a failure, the operation that fails."""
 
 
 def valid_fixes(
@@ -103,7 +105,7 @@ class _Validator:
             else:
                 # Next to a safe fix, another is a different reading of the code, for values other than the defaults.
                 uses_defaults = not any(earlier.is_safe for earlier in offered)
-                fix = self._validate(candidate, subject, uses_defaults=uses_defaults)
+                fix = self._validate(candidate, subject, violation.operations, uses_defaults=uses_defaults)
             if fix and all((fix.local, fix.edits) != (earlier.local, earlier.edits) for earlier in offered):
                 offered.append(fix)
                 yield fix
@@ -135,15 +137,17 @@ class _Validator:
         (fix,) = subject.attribute.cached((_Validator, placed.start, candidate, *self._rules), validate)
         return fix and replace(fix.shifted(-placed.start), local=owner_address(placed))
 
-    def _validate(self, fix: Fix, subject: Context, *, uses_defaults: bool) -> Fix | None:
-        """Returns a fix with its final applicability, None if it doesn't work."""
+    def _validate(
+        self, fix: Fix, subject: Context, explained: Collection[Hashable] = (), *, uses_defaults: bool
+    ) -> Fix | None:
+        """Returns a fix with its final applicability, None if it doesn't work. It has to repair what's `explained`."""
         if fix.is_safe:
             return fix
         trial = try_fix(subject, fix)
         if trial is None:
             return None
         verdicts = set()
-        for verdict in self._verdicts(trial, subject, uses_defaults=uses_defaults):
+        for verdict in self._verdicts(trial, subject, explained, uses_defaults=uses_defaults):
             if verdict is _Verdict.FAILS:
                 return None
             verdicts.add(verdict)
@@ -153,7 +157,9 @@ class _Validator:
             fix = replace(fix, applicability=Applicability.MANUAL)
         return judged(fix, trial)
 
-    def _verdicts(self, trial: Trial, subject: Context, *, uses_defaults: bool) -> Iterator[_Verdict]:
+    def _verdicts(
+        self, trial: Trial, subject: Context, explained: Collection[Hashable], *, uses_defaults: bool
+    ) -> Iterator[_Verdict]:
         """Yields a verdict for the fixed attribute, then one for each attribute that it affects."""
         fixed = trial.after.attribute
         # Other mistakes in the replaced code may stay: `join(",", [x[*].id, var.site.nmae])`.
@@ -161,6 +167,7 @@ class _Validator:
             problem
             for problem in self._old_problems(subject.attribute, uses_defaults=uses_defaults)
             if trial.before.contains(problem.context) and not problem.context.contains(subject.unwrapped)
+            if problem.operation not in explained  # In `ids = [x[*].ips]`, it's the item that's refused.
         ]
         yield self._compare(fixed, trial.masked, trial.after, unrelated, uses_defaults=uses_defaults)
 
@@ -270,7 +277,12 @@ def _failures(attribute: AttributeContext, sites: Iterable[ErrorSite], variant: 
         if failure.kind is FailureKind.UNLISTED or (failure.guard.is_caught and is_intended(site)):
             continue
         is_independent = site.is_typo or _is_about_keys(site.context)
-        yield _Problem((variant, failure.kind, failure.summary), site.context, is_independent=is_independent)
+        yield _Problem(
+            (variant, failure.kind, failure.summary),
+            site.context,
+            is_independent=is_independent,
+            operation=failure.operation,
+        )
 
 
 def _indexes_probable_set(step: IndexStep, traversal: Context) -> bool:

@@ -239,3 +239,21 @@ locals { a = try(try(terraform_data.off[0].id, terraform_data.off[1].id), "") }
 resource "aws_lb" "this" { subnets = ["${coalescelist(var.any, terraform_data.three[*].id)}"] }
 #>                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `coalescelist(var.any, terraform_data.three[*].id)` (without the brackets)
+
+### Without its brackets, the item still isn't a list of strings
+resource "aws_instance" "this" { security_groups = [var.teams[*].users] }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `flatten(var.teams[*].users)`
+
+resource "aws_instance" "this" { security_groups = [var.hosts[*].nics] }
+#>                                                 ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+
+### A placeholder doesn't count against a fix
+variable "subnets" {
+  type    = map(object({ id = string }))
+  default = {}
+}
+resource "aws_instance" "this" { subnet_id = element(var.subnets[*].id, 0) }
+#>                                                   ^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
+#> unsafe: Use `values(var.subnets)[*].id`
+#> update: Use `[for o in var.subnets : o.id]`
