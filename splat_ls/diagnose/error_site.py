@@ -14,6 +14,7 @@ from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Step, Traversal, children, unwrap
 from splat_ls.text.span import RelOffset
+from splat_ls.value.convert import missing_attribute
 from splat_ls.value.failure import Demand, Failure, FailureKind, Stops
 from splat_ls.value.value import Provenance
 
@@ -92,6 +93,8 @@ class ErrorSite:
         failure = self.failure
         if self.step:
             return failure.actual.provenance
+        if failure.expected and missing_attribute(failure.actual, failure.expected):
+            return failure.actual.provenance  # In `role = module.role`, it doesn't matter how other outputs are built.
         operands = [failure.actual]
         is_result_refused = failure.demand is Demand.ATTRIBUTE  # In `ami = concat(…)`, the call itself works.
         if not is_result_refused and isinstance(failure.node, Call | Conditional):

@@ -13,13 +13,15 @@ from splat_ls.diagnose.type_words import (
     contrast,
     innermost_difference,
     is_same_collection,
+    missing_names,
     plural_kind,
     unshared_attribute,
 )
 from splat_ls.functions.signatures import signature
-from splat_ls.intent.single_objects import is_assigned_block
+from splat_ls.intent.single_objects import intended_block, is_assigned_block
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
+from splat_ls.semantic.references import exact_address
 from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
@@ -32,11 +34,13 @@ from splat_ls.syntax.nodes import (
     Keyword,
     ObjectItem,
     TemplateFor,
+    Traversal,
     Tuple,
     Unary,
     Variable,
     has_splat,
     key_name,
+    unwrap,
 )
 from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import Demand, FailureKind
@@ -55,8 +59,19 @@ _WRONG_VALUES: Final = {
 
 def describe(site: ErrorSite) -> str:
     """Returns the cause of a failure in one short sentence."""
+    if _is_too_short(site):
+        return f"{as_code(_path_before_step(site))} has fewer elements than there are instances"
     sentence = _describe_operation(site)
     return f"In some instances, {as_clause(sentence)}" if site.failure.is_in_some_instances else sentence
+
+
+def _is_too_short(site: ErrorSite) -> bool:
+    """Returns whether the `[count.index]` of `var.ranges[count.index]` only fails for the last instances."""
+    failure = site.failure
+    if not failure.is_in_some_instances or failure.kind is not FailureKind.ELEMENT or site.splat:
+        return False
+    is_own_index = isinstance(site.step, IndexStep) and exact_address(unwrap(site.step.key)) == "count.index"
+    return is_own_index and failure.actual.is_sequence
 
 
 def _describe_operation(site: ErrorSite) -> str:
@@ -221,6 +236,12 @@ def _describe_mismatch(site: ErrorSite) -> str:
         if known and not known.parameters and not call.expand:
             expected = plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
     if failure.demand is Demand.ATTRIBUTE:  # Otherwise, the expected type may be that of a secret value.
+        if block := intended_block(context):
+            name = as_code(context.placed.attribute.name)
+            return f"{name} only takes this in a nested block, such as {as_code(block)}"
+        if missing := missing_names(failure.expected, failure.actual):
+            subject = as_code(context.one_line_of()) if isinstance(context.node, Traversal) else "This object"
+            return f"{subject} lacks {missing}"
         return _describe_misfit(_requirement(context), failure.expected, failure.actual)
     if actual == expected:
         return f"{_requirement(context)} {expected} of another type"

@@ -62,6 +62,16 @@ def contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a
     return wanted, given
 
 
+def missing_names(expected: Type, actual: Value) -> str | None:
+    """Lists the required attributes that an object lacks, but only as many as fit on a line."""
+    if not missing_attribute(actual, expected):
+        return None
+    *others, last = map(as_code, sorted(expected.required.difference(actual.names or ())))
+    if len(others) > 2:
+        return f"{others[0]}, {others[1]} and {len(others) - 1} more attributes"
+    return f"{', '.join(others)} and {last}" if others else last
+
+
 class Difference(NamedTuple):
     """An attribute inside a value, such as `disks[*].size`, with its expected and its actual type."""
 

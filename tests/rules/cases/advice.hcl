@@ -257,3 +257,33 @@ resource "aws_instance" "this" { subnet_id = element(var.subnets[*].id, 0) }
 #>                                                   ^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
 #> unsafe: Use `values(var.subnets)[*].id`
 #> update: Use `[for o in var.subnets : o.id]`
+
+### A list that's too short for the instances
+locals { ranges = ["10.0.0.0/24"] }
+resource "terraform_data" "this" {
+  count = 2
+  input = [local.ranges[count.index], local.ranges[count.index * 2]]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `local.ranges` has fewer elements than there are instances
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In some instances, `local.ranges` has no `[count.index * 2]`
+}
+
+### An argument that belongs in a nested block
+resource "aws_cloudfront_distribution" "this" { trusted_key_groups = [terraform_data.single.id] }
+#>                                                                    ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `trusted_key_groups` only takes this in a nested block, such as `default_cache_behavior`
+
+resource "aws_cloudfront_distribution" "this" { trusted_key_groups = var.host }
+#>                                                                   ^^^^^^^^ error type-mismatch: `trusted_key_groups` takes a list, not an object
+#> update: Use `[var.host]`
+
+### An object that lacks attributes
+locals { role = { groups = [for name in var.names : upper(name)] } }
+module "job" {
+  source = "./job"
+  role   = local.role
+#>         ^^^^^^^^^^ error type-mismatch: `local.role` lacks `address` and `token`
+  quota  = { cores = 1 }
+#>         ^^^^^^^^^^^^^ error type-mismatch: This object lacks `disks`, `hours` and 2 more attributes
+}
+#- job/main.tf
+variable "role" { type = object({ address = string, token = string, groups = list(string) }) }
+variable "quota" { type = object({ cores = number, disks = number, hours = number, nodes = number, size = number }) }

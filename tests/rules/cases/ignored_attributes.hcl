@@ -31,7 +31,7 @@ variable "groups" { type = map(list(object({ limit = optional(number) }))) }
 module "child" {
   source = "./child"
   rule   = { prot = 1 }
-#>         ^^^^^^^^^^^^ error type-mismatch: `rule` takes an object with `port`, not an object without it
+#>         ^^^^^^^^^^^^ error type-mismatch: This object lacks `port`
 }
 #- child/main.tf
 variable "rule" { type = object({ port = number }) }

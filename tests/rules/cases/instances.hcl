@@ -16,7 +16,7 @@ variable "racks" { default = ["a", "b"] }
 resource "terraform_data" "this" {
   count = 3
   input = var.racks[count.index]
-#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With the default of `var.racks`, in some instances, `var.racks` has no `[count.index]`
+#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With its default, `var.racks` has fewer elements than there are instances
 }
 
 resource "terraform_data" "port" { for_each = { http = 80 } }

@@ -82,7 +82,7 @@ variable "host" { type = object({ name = string, port = list(number) })  }
 module "child" {
   source = "./child"
   host   = var.host
-#>         ^^^^^^^^ error type-mismatch: `host` takes an object with `zone`, not an object without it
+#>         ^^^^^^^^ error type-mismatch: `var.host` lacks `zone`
 }
 #- child/main.tf
 variable "host" { type = object({ name = string, zone = string }) }
