@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import partial
+from typing import NamedTuple
 
 from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.module.module import Module
@@ -13,10 +14,31 @@ from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.value.value import Tristate
 
 
-def left_unknown_by(argument: AttributeContext) -> InnerAttribute | None:
+class UnknownInstances(NamedTuple):
+    """A `count`, `for_each` or `enabled` in a called module that's only known after apply."""
+
+    repetition: InnerAttribute
+    is_passed: bool
+    """Whether the unknown value is the argument's. Otherwise, the argument only turns on code that has one."""
+
+
+def left_unknown_by(argument: AttributeContext) -> UnknownInstances | None:
     """Returns the first `count`, `for_each` or `enabled` that an argument of a module call is to blame for."""
+    unknown = _needing(argument)
+    if unknown is None or _may_be_computed(argument):
+        return unknown
+    # `create = true` isn't to blame next to `topic = x.id`, nor after another switch.
+    for placed in attributes_in(argument.placed.blocks[0]):
+        other = AttributeContext(argument.module, placed)
+        if _needing(other) and (_may_be_computed(other) or placed.start < argument.placed.start):
+            return None
+    return unknown
+
+
+def _needing(argument: AttributeContext) -> UnknownInstances | None:
+    """Returns the first repetition that may be known before apply if an argument has another value."""
     child = argument.child
-    if child is None or child.declaration(argument.child_variable) is None or not _may_be_computed(argument):
+    if child is None or not _deciders_that_read(child, argument.child_variable) or argument.inference.failures:
         return None
     called = argument.by_default.called
     if called is None or argument.by_default.reach is not Tristate.YES:
@@ -24,8 +46,10 @@ def left_unknown_by(argument: AttributeContext) -> InnerAttribute | None:
     call = CallStep(argument.placed.blocks[0])
     without_argument = call.called_by(argument.module.by_default, unknown=argument.placed.attribute.name)
     for repetition in _unknown_repetitions(child, called, argument.child_variable):
-        if not _has_unknown_instances(repetition.evaluated_from(without_argument)):
-            return repetition
+        remaining = repetition.evaluated_from(without_argument)
+        if not _has_unknown_instances(remaining):
+            is_passed = _may_be_computed(argument) and remaining.inference.value.computed is Tristate.NO
+            return UnknownInstances(repetition, is_passed)
     return None
 
 

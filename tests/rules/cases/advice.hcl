@@ -287,3 +287,27 @@ module "job" {
 #- job/main.tf
 variable "role" { type = object({ address = string, token = string, groups = list(string) }) }
 variable "quota" { type = object({ cores = number, disks = number, hours = number, nodes = number, size = number }) }
+
+### An argument that turns on code whose own value is only known after apply
+module "with_literal" {
+  source = "./app"
+  on     = true
+#>         ^^^^ warning count-unknown: With this, the module takes the `count` of `terraform_data.this` from another value that's unknown until apply
+  store  = { network = "a" }
+}
+module "with_id" {
+  source = "./app"
+  on     = true
+  store  = { network = terraform_data.single.id }
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: With this, the module takes the `count` of `terraform_data.this` from another value that's unknown until apply
+}
+module "off" {
+  source = "./app"
+  on     = false
+  store  = { network = "a" }
+}
+#- app/main.tf
+variable "on" { type = bool }
+variable "store" { type = object({ network = string }) }
+resource "terraform_data" "secret" { count = var.on && var.store != null ? 1 : 0 }
+resource "terraform_data" "this" { count = one(terraform_data.secret[*].id) == "" ? 1 : 0 }
