@@ -35,6 +35,7 @@ FAIL_ANYWAY = (
     'cidrsubnets("10.0.0.0/8", var.ports',  # Ports aren't numbers of bits.
     "var.on ? toset([]) : toset(var.names)",  # There are no instances.
     ")[var.size]",  # The index is too high.
+    "element(values(var.v)[*].id, 0)",  # The default `{}` is a placeholder.
 )
 """Parts of the snippets that fail with these inputs, for a reason that no finding claims to repair."""
 

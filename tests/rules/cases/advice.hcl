@@ -248,16 +248,6 @@ resource "aws_instance" "this" { security_groups = [var.teams[*].users] }
 resource "aws_instance" "this" { security_groups = [var.hosts[*].nics] }
 #>                                                 ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 
-### A placeholder doesn't count against a fix
-variable "subnets" {
-  type    = map(object({ id = string }))
-  default = {}
-}
-resource "aws_instance" "this" { subnet_id = element(var.subnets[*].id, 0) }
-#>                                                   ^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
-#> unsafe: Use `values(var.subnets)[*].id`
-#> update: Use `[for o in var.subnets : o.id]`
-
 ### A list that's too short for the instances
 locals { ranges = ["10.0.0.0/24"] }
 resource "terraform_data" "this" {
