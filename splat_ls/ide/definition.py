@@ -1,23 +1,26 @@
-"""Finds where an attribute is defined that's read through a splat, a loop, an index or a function.
+"""Finds the definition of a loop variable, or of an attribute that's read through a splat, loop, index or function.
 
 Terraform's own language servers answer for plain references, such as `var.host.name`.
 """
 
 from __future__ import annotations
 
-from splat_ls.ide.cursor import contexts_at, is_plain_reference
+from splat_ls.ide.cursor import contexts_at, declared_variables, is_bare_key, is_plain_reference
 from splat_ls.module.locations import locate, locate_node
 from splat_ls.module.module import Module
 from splat_ls.semantic.attribute_keys import Key, Output, defining_keys
+from splat_ls.semantic.context import Context
 from splat_ls.semantic.value_path import path_through
-from splat_ls.syntax.nodes import AttributeStep, Traversal
+from splat_ls.syntax.nodes import AttributeStep, Traversal, Variable
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span
 
 
 def definitions(tree: Tree, module: Module, offset: Offset) -> list[tuple[str, Span]]:
-    """Returns the path and span of each place that defines the attribute at `offset`, in the order of the files."""
+    """Returns the path and span of each place that defines the name at `offset`, in the order of the files."""
     for section_start, context in contexts_at(tree, module, Span(offset, offset)):
+        if isinstance(context.node, Variable) and not is_bare_key(context):
+            return _loop_variable(context, context.node.name)
         step = context.node
         if not isinstance(step, AttributeStep) or offset == section_start + context.span().start:
             continue  # Before its dot, the cursor is at the end of the previous name.
@@ -28,6 +31,15 @@ def definitions(tree: Tree, module: Module, offset: Offset) -> list[tuple[str, S
             return []
         found = defining_keys(reference.inside(reference.node.source), path_through(steps, ()))
         return sorted(set(filter(None, map(_location, found))))
+    return []
+
+
+def _loop_variable(use: Context, name: str) -> list[tuple[str, Span]]:
+    """Returns the place after `for` where the innermost loop that binds a name declares it."""
+    for loop in reversed(use.enclosing_loops):
+        for variable in declared_variables(use, loop):
+            if variable.name == name and (location := locate_node(use.module, use.placed, variable)):
+                return [location]
     return []
 
 

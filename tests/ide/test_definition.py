@@ -100,6 +100,23 @@ def test_iterators(zone, size, code):
 
 
 @pytest.mark.parametrize(
+    "code",
+    [
+        "[for «host» in var.hosts : upper($0host.name)]",
+        "[for «host» in var.hosts : host$0.name]",
+        "{ for «i», host in var.hosts : $0i => host }",
+        "[for «o» in var.hosts : [for o in $0o.disks : o]]",
+        "[for o in var.hosts : [for «o» in o.disks : o if $0o != null]]",
+        '"%{ for «host» in var.hosts }${$0host}%{ endfor }"',
+        "[for host in var.hosts : { $0host = 1 }]",
+        "[for host in $0var.hosts : host]",
+    ],
+)
+def test_loop_variables(code):
+    check_definitions({"main.tf": f'locals {{\n  y = "😀"\n  x = {code}\n}}\n'})
+
+
+@pytest.mark.parametrize(
     ("repetition", "code", "output"),
     [
         ("count = 2", "module.app[*].$0ports", '«output "ports"» { value = [{ number = 80 }] }'),
