@@ -20,7 +20,7 @@ from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.render import keeps_comments
 from splat_ls.splat.site import Role, SplatSite, splat_sites
-from splat_ls.splat.to_for import to_for
+from splat_ls.splat.to_for import map_in_values, to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
 from splat_ls.syntax.nodes import Call, For, IndexStep, Node, Traversal, Tuple, unwrap
@@ -53,7 +53,9 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
             return _refuse_map(splat, loop)
         if _may_wrap_one_value(splat):
             return Refusal(f"`{splat.source_text}` may not be a list, and only a splat makes it one")
-    if context.enclosing_try and _only_splat_fails(context, context.node):
+    map_ = map_in_values(found[0].site)
+    may_be_list = map_ is not None and not context.value(map_).is_map  # `values` fails for a list, but a `for` doesn't.
+    if context.enclosing_try and (may_be_list or _only_splat_fails(context, context.node)):
         return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
 
     is_assumed = any(splat.role is Role.UNKNOWN and not splat.source_value.is_null for splat in found)
@@ -154,7 +156,9 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     if splat.role is Role.SINGLE:
         return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
 
-    loop = f"[for {name} in {splat.source_code} : {body}]"
+    map_ = map_in_values(splat.site)
+    collection = context.placed.text_of(map_) if map_ else splat.source_code
+    loop = f"[for {name} in {collection} : {body}]"
     if _stays_tuple(splat):
         return loop + rest
     if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):

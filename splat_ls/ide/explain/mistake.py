@@ -24,7 +24,7 @@ from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for
-from splat_ls.syntax.nodes import Call, Conditional, Expression, FullSplatStep, Traversal
+from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import UNGUARDED
@@ -160,10 +160,6 @@ def _as_for(subject: Context, fix: Fix) -> str:
         case Call(name="values", arguments=(map_,)):
             name = next(free_names(map_, subject.scope.bound))
             return f"[for {name} in {code[map_.start : map_.end]} : {name}]"
-        case Traversal(source=Call(name="values", arguments=(map_,)) as call, steps=(FullSplatStep(), *_)) as splat:
-            # A `for` visits a map in the same order as `values`, so it doesn't need the call.
-            loop = to_for(splat, code, subject.scope)
-            return loop.replace(code[call.start : call.end], code[map_.start : map_.end], 1)
         case Traversal() as splat if splat_sites(splat):
             return to_for(splat, code, subject.scope)
     return code
