@@ -47,6 +47,22 @@ TFVARS = {
     "tfvars": {"source.tf": variable(), "terraform.tfvars": f's = {DATA}\nword = "hunter2"'},
     "json": {"source.tf": variable(), "a.auto.tfvars.json": json.dumps({"s": JSON, "word": MARKER})},
 }
+PASSWORDS = {
+    "variable": {**local("var.api_keys"), "a.tf": 'variable "api_keys" {}', "terraform.tfvars": f"api_keys = {DATA}"},
+    "key": {"source.tf": variable(), "terraform.tfvars": f's = {{ a = {{ a = "b", dbPassword = {DATA} }} }}'},
+    "typed": {"source.tf": variable("type = map(list(string))"), "terraform.tfvars": 's = { TOKEN = ["hunter2"] }'},
+    "call": {
+        "a.tf": 'variable "token" {}',
+        "source.tf": 'module "m" {\n  source = "./m"\n  s = var.token\n}\nlocals { s = module.m.s }\n',
+        "m/main.tf": 'variable "s" {}\noutput "s" { value = { a = var.s } }\n',
+        "terraform.tfvars": 'token = "hunter2"',
+    },
+    "environment": {
+        "source.tf": variable(),
+        "dev.tfvars": 's = { a = "dev", client_secret = "hunter2" }',
+        "prod.tfvars.json": json.dumps({"s": {"a": "prod", "client_secret": JSON}}),
+    },
+}
 
 BLOCKS = """
 variable "number" { type = number }
@@ -67,6 +83,10 @@ resource "aws_instance" "iterated" {
   }
 }
 resource "terraform_data" "named" { for_each = toset([for k, v in local.s : k]) }
+resource "terraform_data" "each" {
+  for_each = merge(local.s, { public = "a" })
+  input    = [each.value, each.value == "" ? each.key : "${each.key}!"]
+}
 resource "terraform_data" "copy" { input = local.s }
 """
 USES = [
@@ -130,7 +150,7 @@ def outputs(splat_ls, files):
     yield from (("explain", (use, splat_ls(f"explain {shlex.quote(use)}"))) for use in USES)
     file = Editor(splat_ls.folder).open("main.tf", MAIN)
     yield "diagnostics", file.findings
-    for word in re.finditer(r"(?<=[.\[])\w|for |\*|\w+\(|for_each|count|use_|\b[kvo]\b", MAIN):
+    for word in re.finditer(r"(?<=[.\[])\w|for |\*|\w+\(|for_each|count|use_|input|name|[?!]|\b[kvo]\b", MAIN):
         yield "hover", file.ask("hover", word.start())
     for word in re.finditer(r"(?<=\.)(a|hunter3|id)\b|for |\*|join", MAIN):
         yield "completion", file.ask("completion", word.start())
@@ -145,6 +165,19 @@ def test_nothing_shows_a_sensitive_value_or_its_keys(leaks, source):
 @pytest.mark.parametrize("source", TFVARS)
 def test_only_hovers_and_explain_show_tfvars(leaks, source):
     assert leaks(TFVARS[source]).keys() == {"hover", "explain"}
+
+
+@pytest.mark.parametrize("source", PASSWORDS)
+def test_nothing_shows_tfvars_under_a_name_like_password(leaks, source):
+    assert leaks(PASSWORDS[source]) == {}
+
+
+def test_findings_still_know_a_password(tmp_path):
+    text = 'variable "passwords" {}\nlocals {\n  a = var.passwords[0]\n  b = upper(var.passwords[0])\n}\n'
+    (tmp_path / "terraform.tfvars").write_text('passwords = [["hunter2"]]')
+    file = Editor(tmp_path).open("main.tf", text)
+    assert MARKER not in str(file.ask("hover", text.index("a =")))
+    assert [finding["code"] for finding in file.findings] == ["type-mismatch"]
 
 
 def test_the_search_finds_an_unmarked_value(leaks):

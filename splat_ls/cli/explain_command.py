@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Sequence
+import sys
+from collections.abc import Iterable, Iterator, Sequence
 from inspect import cleandoc
 from typing import Final
 
@@ -15,22 +16,25 @@ from splat_ls.cli.report import shown_path
 from splat_ls.diagnose.messages import describe
 from splat_ls.diagnose.phrases import as_clause
 from splat_ls.fixes.replace import replace_node
-from splat_ls.ide.explain.explanation import meaning
-from splat_ls.ide.explain.mistake import failures_in, find_mistake
-from splat_ls.ide.explain.names import explain_reference
-from splat_ls.ide.explain.shape import telling_default, telling_value, type_of, written_type
+from splat_ls.ide.explain.explanation import Explanation, explain
+from splat_ls.ide.explain.mistake import failures_in
+from splat_ls.ide.explain.names import explain_expression
+from splat_ls.ide.explain.plans import Plans
+from splat_ls.ide.explain.shape import planned_values, telling_value, type_of, written_type
+from splat_ls.ide.explain.value_table import Cell, Words, table_lines
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.deprecations import RETIRED_RULES, current_code, did_you_mean
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.rule import Category, Rule
+from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.references import exact_address, leading_address
+from splat_ls.semantic.references import leading_address
+from splat_ls.semantic.splats import splats
 from splat_ls.splat.render import one_line
-from splat_ls.syntax.nodes import Traversal, Variable
+from splat_ls.syntax.nodes import For, Traversal, Variable
 from splat_ls.text.markup import visible
-from splat_ls.value.outline import Outline, enclosed, lay_out
+from splat_ls.value.outline import enclosed, lay_out
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Nullness, Tristate, Value
 from splat_ls.workspace.files import VarFile
@@ -39,6 +43,7 @@ _WIDTH: Final = 90
 _HEIGHT: Final = 100
 """How much is printed of a type or value. Nobody reads more on a terminal."""
 _LABEL_WIDTH: Final = len("Default:  ")
+_REPAIR_WIDTH: Final = len("Probably meant: ")
 
 _AFTER_APPLY: Final = {
     Tristate.YES: "only known after apply",
@@ -67,8 +72,9 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
         return 1
     snippet.problems.print()
     findings = check_once(snippet.tree, snippet.module, Settings(), RULES)
-    reports = map(_report, findings)
-    for line in (*_meaning(snippet), *_result(snippet.context, findings), *_undeclared(snippet), *reports):
+    explanation = explain_expression(snippet.context) or Explanation()
+    result = _result(Plans(snippet.context, budget=sys.maxsize), findings)
+    for line in (*_meaning(snippet, explanation), *result, *_undeclared(snippet), *map(_report, findings)):
         click.echo(visible(line))
     return 0
 
@@ -85,36 +91,37 @@ def _report(finding: Finding) -> str:
     return f"{finding.severity.value.capitalize()}: {finding.full_message} ({finding.code})"
 
 
-def _meaning(snippet: Snippet) -> Iterator[str]:
-    """Yields what an expression gives, in words and in other code. Most mistakes are left to findings."""
-    root = snippet.context
-    mistake = find_mistake(root)
-    if mistake and mistake.code and mistake.finding and mistake.finding.category is Category.LEGACY:
-        yield f"It means:       {one_line(mistake.code)}"
-        if mistake.repair:
-            yield f"Probably meant: {one_line(mistake.repair)}"
+def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
+    """Yields what an expression gives, in words and in other code."""
+    if explanation.is_mistake:
+        if explanation.equivalent:  # Otherwise, a finding says as much.
+            sentence, _, label = explanation.sentence.rpartition(". ")
+            yield sentence
+            yield f"{label:{_REPAIR_WIDTH}}{one_line(explanation.equivalent)}"
+        if explanation.repair:
+            yield f"Probably meant: {one_line(explanation.repair)}"
         return
-    if root.value().error:
-        return
-    if isinstance(root.node, Traversal) and exact_address(root.node):
-        local = explain_reference(root, root.node)
-        if local and local.sentence:
-            yield local.sentence
+    if explanation.sentence:
+        yield explanation.sentence
+    if code := explanation.equivalent or _with_inner_equivalent(snippet):
+        yield from _labeled("Same as:", [one_line(code)])
+
+
+def _with_inner_equivalent(snippet: Snippet) -> str | None:
+    """Returns the expression with its first splat or `for` in the other form."""
     for context in snippet.contexts:
-        explanation = meaning(context)
-        if explanation is None:
-            continue
-        if find_mistake(context):
-            return
-        if explanation.sentence and context.node is snippet.context.node:
-            yield explanation.sentence
-        if explanation.equivalent and (fix := replace_node(context, one_line(explanation.equivalent))):
-            yield f"Same as:  {one_line(snippet.edited(fix.edits))}"
-            return
+        if splats(context) or isinstance(context.node, For):
+            inner = explain(context)
+            if inner.is_mistake:
+                return None
+            if inner.equivalent and (fix := replace_node(context, one_line(inner.equivalent))):
+                return snippet.edited(fix.edits)
+    return None
 
 
-def _result(context: Context, findings: Sequence[Finding]) -> Iterator[str]:
-    """Yields the type and value of an expression, or why it fails if no finding says so."""
+def _result(plans: Plans, findings: Sequence[Finding]) -> Iterator[str]:
+    """Yields the type and values of an expression, even those that a hover leaves out, or why there are none."""
+    context = plans.context
     value = context.value()
     is_reported = any(finding.severity.reaches(Severity.WARNING) for finding in findings)
     if value.error:
@@ -122,22 +129,30 @@ def _result(context: Context, findings: Sequence[Finding]) -> Iterator[str]:
             yield _failure(context)
         return
 
-    known = telling_value(context)
-    yield from _labeled("Type:", type_of(context) if value.type.kinds else "unknown")
-    yield from _labeled("Value:", known or _facts(value))
-    default = telling_default(context)
-    if default and str(default) != str(known):
-        yield from _labeled("Default:", default)
+    yield from _labeled("Type:", _lines(type_of(context) if value.type.kinds else "unknown"))
+    planned = planned_values(plans)
+    if planned and planned.only_cell is None:
+        yield from _labeled("Value:", table_lines(planned.listings, planned.skipped, width=_WIDTH, height=_HEIGHT))
+        return
+    yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))
+    if planned and planned.only_cell:
+        yield from _labeled("Default:", _lines(planned.only_cell))
+        yield from _labeled("From:", planned.files)
     elif written := written_type(context):
-        yield from _labeled("Default:", enclosed("(", written, ")"))
-    elif context.by_default.value().error and not is_reported:
-        yield from _labeled("Default:", _failure(context.by_default))
+        yield from _labeled("Default:", _lines(enclosed("(", written, ")")))
+    elif plans.failing and not is_reported:
+        yield from _labeled("Default:", [_failure(plans.failing[0].by_default)])
 
 
-def _labeled(label: str, outline: Outline) -> Iterator[str]:
-    first, *others = lay_out(outline, width=_WIDTH, height=_HEIGHT).split("\n")
-    yield label.ljust(_LABEL_WIDTH) + first
-    yield from (" " * _LABEL_WIDTH + line for line in others)
+def _lines(cell: Cell) -> list[str]:
+    if isinstance(cell, Words):
+        return [cell.text]
+    return lay_out(cell, width=_WIDTH, height=_HEIGHT).split("\n")
+
+
+def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
+    for number, line in enumerate(lines):
+        yield ("" if number else label).ljust(_LABEL_WIDTH) + line
 
 
 def _failure(context: Context) -> str:

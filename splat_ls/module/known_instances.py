@@ -14,9 +14,9 @@ from typing import Final, TypeAlias
 from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, has_instances, repeated
-from splat_ls.module.resolve import Resolver, iterator_name, look_up, repetition_arguments
+from splat_ls.module.resolve import Resolver, iterator_name, look_up, repeating_blocks, repetition_arguments
 from splat_ls.syntax.items import Block, PlacedAttribute
-from splat_ls.syntax.nodes import mentions
+from splat_ls.syntax.nodes import Node, mentions
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value, number_value, object_value, string_value
@@ -24,7 +24,7 @@ from splat_ls.value.value import Tristate, Value, number_value, object_value, st
 InstanceKeys: TypeAlias = tuple[str | int, ...]
 """The key or position of an instance in each block, outermost first."""
 
-_MAX_LISTED: Final = 100
+MAX_LISTED: Final = 100
 """Later instances are only covered by the inference of all instances. Each listed one takes an evaluation."""
 
 
@@ -45,7 +45,24 @@ class Instance:
 def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instance]:
     """Returns the instances of `repeating_blocks` that definitely exist."""
     repetitions = list(repetition_arguments(module, blocks))
-    return list(islice(_instances(module, repetitions, outer=Instance()), _MAX_LISTED))
+    instances = _instances(module, repetitions, outer=Instance())
+    return list(islice((instance for instance in instances if len(instance.keys) == len(repetitions)), MAX_LISTED))
+
+
+def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
+    """Returns the instances that a node can tell apart. Where they aren't known, one without bound names covers all."""
+    arguments = repetition_arguments(module, repeating_blocks(placed))
+    repetitions = [repetition for repetition in arguments if repetition.attribute.name != "enabled"]
+    while repetitions and not mentions(node, _bound_name(repetitions[-1])):
+        repetitions.pop()
+    return list(islice(_instances(module, repetitions, outer=Instance()), MAX_LISTED))
+
+
+def _bound_name(repetition: PlacedAttribute) -> str:
+    block = repetition.blocks[-1]
+    if block.type == "dynamic":
+        return iterator_name(block)
+    return "count" if repetition.attribute.name == "count" else "each"
 
 
 def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: Instance) -> Iterator[Instance]:
@@ -56,8 +73,12 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
     deciding = module.inference(repetition).value
     if repetition.attribute.value and outer.is_read_by(repetition):
         deciding = evaluate(repetition.attribute.value, Scope(partial(look_up, module), outer.bound))
+    is_listed = False
     for key, bound in _bindings(repetition, deciding):
+        is_listed = True
         yield from _instances(module, inner_repetitions, Instance((*outer.keys, key), {**outer.bound, **bound}))
+    if not is_listed and has_instances(Repetition(repetition.attribute.name), deciding) is not Tristate.NO:
+        yield Instance(outer.keys)
 
 
 def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[str | int, Mapping[str, Value]]]:
@@ -86,6 +107,7 @@ def _iterators(source: Value) -> Iterator[tuple[str | int, Value]]:
         if names:
             yield names[position], object_value({"key": string_value(names[position]), "value": member})
         elif source.type.kind is Kind.SET:
-            yield position, object_value({"key": member, "value": member})
+            key = member.data if isinstance(member.data, str) and not member.is_secret else position
+            yield key, object_value({"key": member, "value": member})
         else:
             yield position, object_value({"key": number_value(position), "value": member})

@@ -9,13 +9,16 @@ from enum import Enum
 from functools import cached_property
 from typing import NamedTuple, Protocol
 
+from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.evaluate.inference import Inference
 from splat_ls.module.declaration import Declaration, tfvars_address
 from splat_ls.module.environments import Values
 from splat_ls.module.known_instances import Instance
+from splat_ls.module.passwords import without_passwords
 from splat_ls.module.resolve import Resolver
 from splat_ls.module.variables import default_value, given_value, overridden_value, tfvars_value, variable_value
 from splat_ls.syntax.items import Attribute, Block, PlacedAttribute
+from splat_ls.value.scope import Scope
 from splat_ls.value.value import Value, object_value, tuple_value
 
 
@@ -87,6 +90,8 @@ class Variant:
     """The call whose arguments take the place of tfvars."""
     unknown_variables: AbstractSet[str] = frozenset()
     """The addresses of the variables of which even a plan only knows the type."""
+    hides_passwords: bool = False
+    """Whether the values in tfvars are unknown under names like `password`."""
     edits: tuple[tuple[PlacedAttribute, Attribute], ...] = ()
     """Attributes and their replacements."""
     test_file: tuple[Block, ...] = ()
@@ -115,4 +120,7 @@ class Variant:
         if in_tfvars is None:
             return default_value(variable)
         written = in_tfvars.expression("value")
-        return tfvars_value(variable, written) if written else overridden_value(variable)
+        if written is None:
+            return overridden_value(variable)
+        value = evaluate(written, Scope())
+        return tfvars_value(variable, without_passwords(value, variable.address) if self.hides_passwords else value)

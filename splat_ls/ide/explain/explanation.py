@@ -1,4 +1,4 @@
-"""Explains a splat, a `for` or a function around one: in words, in other code, and by its type and value."""
+"""Explains an expression by its values; a splat, a `for` or a function around one also in words and in other code."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from splat_ls.ide.explain.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.explain.loop_sentence import loop_sentence
 from splat_ls.ide.explain.mistake import Mistake, find_caveat, find_mistake
-from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of
+from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of, values_of
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.splats import Splat, splats
@@ -42,15 +42,13 @@ class Explanation:
         return self == Explanation()
 
 
-def explain(context: Context) -> Explanation | None:
-    """Returns a node's mistake, or else its meaning. None unless it's a splat, a `for` or a function around one."""
+def explain(context: Context) -> Explanation:
+    """Returns the mistake or the meaning of a splat, a `for` or a function around one. Other nodes only get values."""
     explanation = meaning(context)
     if explanation is None:
-        return None
+        return Explanation(shape=values_of(context))
     if mistake := find_mistake(context):
         return Explanation.of_mistake(mistake)
-    if caveat := find_caveat(context):
-        explanation = replace(explanation, sentence=f"{explanation.sentence}. {caveat}")
     shape = shape_of(context)
     if explanation.sentence and is_untyped(context.value()) and not shape.is_type_by_default:
         shape = replace(shape, type=None)  # The sentence says as much.
@@ -64,17 +62,19 @@ def meaning(context: Context) -> Explanation | None:
             for splat in found:
                 if splat.role is Role.MAP:
                     return _wrapped_map(splat)
+            sentence = ". ".join(filter(None, (splat_sentence(found), find_caveat(context))))
             if any(splat.role is Role.UNKNOWN and not splat.site.each_steps for splat in found):
-                return Explanation(splat_sentence(found))  # A `for` fails just where `var.untyped[*]` is needed.
-            return Explanation(splat_sentence(found), equivalent=to_for(node, context.source_text, context.scope))
+                return Explanation(sentence)  # A `for` fails just where `var.untyped[*]` is needed.
+            return Explanation(sentence, equivalent=to_for(node, context.source_text, context.scope))
         case For():
-            return Explanation(loop_sentence(context, node), equivalent=_equivalent_splat(context, node))
+            return Explanation(loop_sentence(context, node), equivalent=equivalent_splat(context, node))
         case Call() if is_in_pipeline(context, node):
             return Explanation(call_sentence(context, node))
     return None
 
 
-def _equivalent_splat(context: Context, loop: For) -> str | None:
+def equivalent_splat(context: Context, loop: For) -> str | None:
+    """Returns the splat that does the same as a loop, None if there's none."""
     code = from_for(loop, context.source_text, context.scope)
     if code is None:
         return None

@@ -6,12 +6,16 @@ from typing import Final
 
 from splat_ls.ide.explain.explanation import Explanation
 from splat_ls.ide.explain.shape import Shape
+from splat_ls.ide.explain.value_table import Cell, Words, table_lines
 from splat_ls.splat.render import one_line
 from splat_ls.text.markup import code_block, code_span, visible
-from splat_ls.value.outline import Outline, lay_out
+from splat_ls.value.outline import lay_out
 
 _WIDTH: Final = 76
 _HEIGHT: Final = 24
+_POPUP_HEIGHT: Final = 10
+"""The lines of code that VS Code shows under a label without scrolling. A gap takes half a line."""
+_MIN_TABLE_HEIGHT: Final = 4
 _BLOCK_FRAME: Final = 3
 """The lines around a block: its label and two fences."""
 
@@ -26,15 +30,32 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
     if explanation.repair:
         page.paragraphs += ["Probably meant:", page.block(visible(one_line(explanation.repair)))]
+    planned = shape.planned
+    if planned and planned.only_cell is None:
+        # The table comes first, so that only the type can be out of sight.
+        height = max(page.visible_room, _MIN_TABLE_HEIGHT)
+        table = "\n".join(table_lines(planned.listings, planned.skipped, width=_WIDTH, height=height))
+        page.paragraphs.append(f"{planned.label}:\n{page.block(table)}")
+        type_fits = page.visible_room >= 0 and len(str(shape.type)) <= _WIDTH
+        if shape.type and (type_fits or "…" in table):
+            page.add(_type_label(shape), shape.type, height=page.room)
+        return page.text
+
     if shape.type and not _is_type_evident(shape):
-        value_lines = 2 if shape.value or shape.default else 0  # At least a paragraph of one line.
-        label = "Type by default" if shape.is_type_by_default else "Type"
-        page.add(label, shape.type, height=page.room - value_lines)
+        value_lines = 2 if shape.value or planned else 0  # At least a paragraph of one line.
+        page.add(_type_label(shape), shape.type, height=page.room - value_lines)
+    height = page.room if page.paragraphs else page.visible_room
     if shape.value:
-        page.add("Value", shape.value, height=page.room)
-    if shape.default:
-        page.add("By default", shape.default, height=page.room)
-    return "\n\n".join(page.paragraphs)
+        page.add("Value", shape.value, height=height)
+    if planned and planned.only_cell:
+        page.add(planned.label, planned.only_cell, height=height)
+    return page.text
+
+
+def _type_label(shape: Shape) -> str:
+    if not shape.is_type_by_default:
+        return "Type"
+    return "Type with tfvars" if shape.planned and shape.planned.files else "Type by default"
 
 
 def _is_type_evident(shape: Shape) -> bool:
@@ -61,8 +82,22 @@ class _Page:
         used_lines = sum(paragraph.count("\n") + 2 for paragraph in self.paragraphs)
         return _HEIGHT - used_lines - _BLOCK_FRAME
 
-    def add(self, label: str, outline: Outline, *, height: int) -> None:
-        code = lay_out(outline, width=_WIDTH, height=height)
+    @property
+    def text(self) -> str:
+        return "\n\n".join(self.paragraphs)
+
+    @property
+    def visible_room(self) -> int:
+        """How many lines of code another block can have before the popup scrolls."""
+        lines = [line for line in self.text.split("\n") if line and not line.startswith("```")]
+        wrapped = sum(len(line) > _WIDTH for line in lines)
+        return _POPUP_HEIGHT - len(lines) - wrapped - len(self.paragraphs) // 2
+
+    def add(self, label: str, cell: Cell, *, height: int) -> None:
+        if isinstance(cell, Words):
+            self.paragraphs.append(f"{label}: {cell.text}")
+            return
+        code = lay_out(cell, width=_WIDTH, height=height)
         if "\n" in code:
             self.paragraphs.append(f"{label}:\n{self.block(code)}")
         elif self._is_markdown:

@@ -6,29 +6,19 @@ import re
 from typing import Final
 
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.ide.explain.explanation import explain
+from splat_ls.ide.explain.explanation import meaning
 from splat_ls.ide.explain.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.explain.mistake import find_mistake
 from splat_ls.ide.explain.wording import condition_clause, quoted_code
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.references import leading_address
-from splat_ls.syntax.nodes import Binary, Call, Conditional, For, Node, TemplateFor, Traversal
-from splat_ls.text.markup import code_span
+from splat_ls.syntax.nodes import Call, For, Traversal
 from splat_ls.value.type import Kind
 
 _A_LIST: Final = re.compile(r"^(A|One) list\b")
 _A_SET: Final = re.compile(r"^A set\b")
 _MAX_DEFINITION: Final = 120
 """Longer code would push the type out of sight."""
-_MAX_SOURCES: Final = 4
-
-
-def is_computed(definition: Context) -> bool:
-    """Returns whether a local is more than a literal, whose type terraform-ls shows."""
-    computing = Traversal | Call | For | TemplateFor | Conditional | Binary
-    return any(isinstance(node, computing) for node, _ in definition.attribute.nodes(Node))
 
 
 def local_sentence(definition: Context) -> str:
@@ -44,18 +34,6 @@ def definition_code(definition: Context) -> str | None:
     if _calls_sensitive(definition) or "<<" in definition.text:  # A heredoc needs its lines.
         return None
     return definition.one_line_of() if quoted_code(definition, max_length=_MAX_DEFINITION) else None
-
-
-def sources_sentence(definition: Context) -> str:
-    """Names the declarations that a local reads: ``Built from `var.teams` and `local.guests` ``."""
-    references = [node for node, context in definition.attribute.nodes(Traversal) if not binding_iteration(context)]
-    addresses = dict.fromkeys(map(leading_address, references))
-    names = [code_span(address) for address in addresses if address and definition.module.declaration(address)]
-    if len(names) > _MAX_SOURCES + 1:
-        names[_MAX_SOURCES:] = [f"{len(names) - _MAX_SOURCES} more"]
-    if len(names) > 1:
-        return f"Built from {', '.join(names[:-1])} and {names[-1]}"
-    return f"Built from {names[0]}" if names else ""
 
 
 def _calls_sensitive(definition: Context) -> bool:
@@ -79,6 +57,6 @@ def _contents(context: Context) -> str:
                 return _A_LIST.sub("A set", _contents(inner))
             if has_trait(name, Trait.CONVERTS) and context.value().is_collection:
                 return _A_SET.sub("A list", _contents(inner))
-        case For() | Traversal() if explanation := explain(context):
+        case For() | Traversal() if explanation := meaning(context):
             return explanation.sentence
     return ""

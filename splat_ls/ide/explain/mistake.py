@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.messages import describe
@@ -11,6 +11,7 @@ from splat_ls.diagnose.phrases import as_clause, as_code
 from splat_ls.diagnose.value_policy import may_splat_null
 from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.fixes.fix import Fix
+from splat_ls.ide.explain.plans import Plans, first_environment
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
 from splat_ls.lint.attribute_checker import Wanted, advised_findings, check_attribute
 from splat_ls.lint.checker import same_finding
@@ -26,6 +27,7 @@ from splat_ls.splat.site import Role, splat_sites
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.text.markup import code_span
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
@@ -45,7 +47,42 @@ class Mistake:
 
 
 def find_mistake(context: Context) -> Mistake | None:
-    """Returns the first mistake in a node."""
+    """Returns the first mistake in a node, in the first environment or in one where it fails."""
+    suspects = [first_environment(context)]
+    if len(context.module.environments) > 1 and isinstance(context.node, Expression):
+        suspects += Plans(context).failing
+    return next(filter(None, map(_first_mistake, suspects)), None)
+
+
+def find_for_each_mistake(for_each: Context) -> Mistake | None:
+    """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
+    for_each = first_environment(for_each)
+    for finding in _findings(for_each):
+        if Topic.INSTANCES in finding.topics:
+            return _from_finding(for_each, finding, fails=True)
+    return None
+
+
+def find_caveat(context: Context) -> str | None:
+    """Returns the sentence that says with which inputs a splat fails."""
+    for splat in splats(first_environment(context)):
+        if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
+            return f"Fails when {as_code(splat.source_text)} is null"
+    return None
+
+
+def failures_in(context: Context) -> list[ErrorSite]:
+    """Returns the failures of a node and its parts, but not those of its use."""
+    node = context.node
+    failures = context.attribute.inference.failures
+    if context.guard.reach is Tristate.NO and isinstance(node, Expression):
+        # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
+        failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
+    inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
+    return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
+
+
+def _first_mistake(context: Context) -> Mistake | None:
     sites = failures_in(context)
     for finding in _findings(context):
         subject = context.attribute.expression_at(finding.span)
@@ -67,33 +104,6 @@ def find_mistake(context: Context) -> Mistake | None:
             # The author allows for it, as in `try(local.mixed[*].id, [])`, or its cause is reported elsewhere.
             return Mistake(describe(site))
     return None
-
-
-def find_for_each_mistake(for_each: Context) -> Mistake | None:
-    """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
-    for finding in _findings(for_each):
-        if Topic.INSTANCES in finding.topics:
-            return _from_finding(for_each, finding, fails=True)
-    return None
-
-
-def find_caveat(context: Context) -> str | None:
-    """Returns the sentence that says with which inputs a splat fails."""
-    for splat in splats(context):
-        if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
-            return f"Fails when {as_code(splat.source_text)} is null"
-    return None
-
-
-def failures_in(context: Context) -> list[ErrorSite]:
-    """Returns the failures of a node and its parts, but not those of its use."""
-    node = context.node
-    failures = context.attribute.inference.failures
-    if context.guard.reach is Tristate.NO and isinstance(node, Expression):
-        # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
-        failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
-    inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
-    return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
 
 
 def _findings(context: Context) -> Sequence[Finding]:
@@ -124,7 +134,7 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
 def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
     finding = _with_repair(subject.attribute, finding)
-    sentence = finding.message
+    sentence = str(replace(finding.parts, files=tuple(map(code_span, finding.parts.files))))  # A name isn't Markdown.
     maps = [splat for splat in splats(subject) if splat.role is Role.MAP]
     if maps and Topic.SOURCE in finding.topics and finding.category is Category.MISTAKE:
         sentence = _map_sentence(maps[0], fails=fails)

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from splat_ls.ide.explain.element_origin import element_origin, nonempty_branch
-from splat_ls.ide.explain.explanation import Explanation
+from splat_ls.ide.explain.explanation import Explanation, explain
 from splat_ls.ide.explain.key_sentence import key_sentence
-from splat_ls.ide.explain.local_sentence import definition_code, is_computed, local_sentence, sources_sentence
+from splat_ls.ide.explain.local_sentence import definition_code, local_sentence
+from splat_ls.ide.explain.plans import ends_up_secret
 from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
-from splat_ls.ide.explain.shape import shape_of
+from splat_ls.ide.explain.shape import is_computed, shape_of, values_of
 from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
@@ -15,11 +16,40 @@ from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, local_value
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import Traversal
+from splat_ls.syntax.nodes import Traversal, Variable, has_splat
 from splat_ls.value.type import Kind
 
 
-def explain_loop_variable(context: Context, name: str) -> Explanation | None:
+def explain_expression(context: Context) -> Explanation | None:
+    """Explains any expression, also the use of a name."""
+    match context.node:
+        case Variable(name=name):
+            return _explain_loop_variable(context, name)
+        case Traversal() as reference if not has_splat(reference):
+            return _explain_reference(context, reference)
+    return explain(context)
+
+
+def explain_attribute(attribute: AttributeContext) -> Explanation | None:
+    """Explains the name left of an `=`: what `count`, `for_each` or a computed local makes, or else the value."""
+    placed = attribute.placed
+    block = placed.blocks[-1]
+    if placed.attribute.value is None or attribute.root.value().error:
+        return None
+    root = attribute.root.unwrapped
+    if block.type == "locals":
+        return Explanation(local_sentence(root), shape=shape_of(root)) if is_computed(root.node) else None
+    if block.type == "dynamic" and placed.attribute.name == "for_each":
+        return explain_dynamic_block(root)
+    match repetition_of(placed):
+        case Repetition.COUNT:
+            return explain_count(root)
+        case Repetition.FOR_EACH:
+            return explain_for_each(root)
+    return Explanation(shape=values_of(root))
+
+
+def _explain_loop_variable(context: Context, name: str) -> Explanation | None:
     """Explains the use of a name, None unless it's a variable of a `for`."""
     loop = binding_iteration(context)
     if loop is None or loop.is_block:
@@ -30,8 +60,8 @@ def explain_loop_variable(context: Context, name: str) -> Explanation | None:
     return _explain_element(context, source, path="")
 
 
-def explain_reference(context: Context, reference: Traversal) -> Explanation | None:
-    """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. None for other references."""
+def _explain_reference(context: Context, reference: Traversal) -> Explanation | None:
+    """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. Other references only get values."""
     if context.value().error:
         return None
     iteration = binding_iteration(context)
@@ -41,25 +71,6 @@ def explain_reference(context: Context, reference: Traversal) -> Explanation | N
         return _explain_iterator(context, reference, for_each=iteration.source.unwrapped)
     path = equivalent_steps(reference, context.source_text)
     return _explain_element(context, iteration.source.unwrapped, path=path)
-
-
-def explain_attribute(attribute: AttributeContext) -> Explanation | None:
-    """Explains the name left of an `=`: `count`, `for_each`, or a computed local."""
-    placed = attribute.placed
-    block = placed.blocks[-1]
-    if placed.attribute.value is None or attribute.root.value().error:
-        return None
-    root = attribute.root.unwrapped
-    if block.type == "locals":
-        return _explain_local(root) if is_computed(root) else None
-    if block.type == "dynamic" and placed.attribute.name == "for_each":
-        return explain_dynamic_block(root)
-    match repetition_of(placed):
-        case Repetition.COUNT:
-            return explain_count(root)
-        case Repetition.FOR_EACH:
-            return explain_for_each(root)
-    return None
 
 
 def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
@@ -98,20 +109,10 @@ def _explain_element(context: Context, collection: Context, path: str) -> Explan
     return Explanation(capitalized(sentence), shape=shape)
 
 
-def _explain_local_reference(context: Context, reference: Traversal) -> Explanation | None:
+def _explain_local_reference(context: Context, reference: Traversal) -> Explanation:
     definition = local_value(context)
-    if definition is None or not is_computed(definition):
-        return None
-    if len(reference.steps) > 1:
+    if definition is None or not is_computed(definition.node):
+        return Explanation(shape=values_of(context))
+    if len(reference.steps) > 1 or ends_up_secret(context):
         return Explanation(shape=shape_of(context))
-    code = definition_code(definition)
-    sentence = local_sentence(definition)
-    if not sentence and not code:
-        sentence = sources_sentence(definition)
-    return Explanation(sentence, equivalent=code, shape=shape_of(definition))
-
-
-def _explain_local(definition: Context) -> Explanation:
-    """Explains a local next to its definition."""
-    explanation = Explanation(local_sentence(definition), shape=shape_of(definition))
-    return Explanation(sources_sentence(definition)) if explanation.is_empty else explanation
+    return Explanation(local_sentence(definition), equivalent=definition_code(definition), shape=shape_of(definition))

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from splat_ls.ide.explain.element_origin import nonempty_branch, only_element
 from splat_ls.ide.explain.explanation import Explanation
 from splat_ls.ide.explain.loop_sentence import entries_phrase
 from splat_ls.ide.explain.mistake import find_for_each_mistake, find_mistake
-from splat_ls.ide.explain.shape import Shape, is_empty_for_lack_of_input, is_untyped, shape_of
-from splat_ls.ide.explain.wording import condition_clause, each_element_of, public_length
+from splat_ls.ide.explain.plans import Plans
+from splat_ls.ide.explain.shape import Shape, counted, is_untyped, shape_of
+from splat_ls.ide.explain.value_table import Words
+from splat_ls.ide.explain.wording import capitalized, condition_clause, each_element_of, public_length
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
 from splat_ls.semantic.context import Context
@@ -17,17 +17,14 @@ from splat_ls.syntax.nodes import Conditional, For, TemplateFor, Traversal, unwr
 from splat_ls.text.markup import code_span
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import Detail, may_show, value_outline
-from splat_ls.value.value import string_value, tuple_value
+from splat_ls.value.value import Value, string_value, tuple_value
 
 
-def explain_count(count: Context) -> Explanation | None:
-    """Returns the number of instances for any caller, or else that by default."""
-    if number := _number_of_instances(count):
-        return Explanation(number)
-    number = _number_of_instances(count.by_default)
-    if number and not is_empty_for_lack_of_input(count):
-        return Explanation(f"{number} by default")
-    return None
+def explain_count(count: Context) -> Explanation:
+    """Returns the number of instances for any caller, or else that in each plan."""
+    if number := _number_of_instances(count.value()):
+        return Explanation(capitalized(number.text))
+    return Explanation(shape=Shape(planned=Plans(count).without_placeholders().show(_number_of_instances)))
 
 
 def explain_for_each(for_each: Context) -> Explanation:
@@ -53,39 +50,36 @@ def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
     sentence = f"The text up to `endfor`, once for {each_element_of(source)}"
     if count := public_length(source.value()):
         return Explanation(f"{sentence} ({count} in all)")
-    if count := public_length(source.by_default.value()):
-        return Explanation(f"{sentence} ({count} by default)")
-    return Explanation(sentence)
+    planned = Plans(source).without_placeholders().show(_number_of_elements)
+    return Explanation(sentence, shape=Shape(planned=planned))
 
 
 def instance_keys(for_each: Context) -> Shape | None:
-    """Returns the keys for any caller, or else those by default. None if there are none to list."""
-    if keys := _known_keys(for_each):
-        return Shape(value=keys)
-    if keys := _known_keys(for_each.by_default):
-        return Shape(default=keys)
-    return None
+    """Returns the keys for any caller, or else those in each plan. None if there are none to list."""
+    if _keys(for_each.value()):
+        return Shape(value=_keys_outline(for_each.value()))
+    plans = Plans(for_each).without_placeholders()
+    return Shape(planned=plans.show(_keys_outline)) if any(map(_keys, plans.values)) else None
 
 
-def _known_keys(for_each: Context) -> Outline | None:
-    keys = repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each.value()).names
-    if not keys:
-        return None
-    return value_outline(tuple_value(map(string_value, keys)))
+def _keys(for_each: Value) -> tuple[str, ...] | None:
+    return repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each).names
+
+
+def _keys_outline(for_each: Value) -> Outline | None:
+    keys = _keys(for_each)
+    return None if keys is None else value_outline(tuple_value(map(string_value, keys)))
 
 
 def _explain_repeated(noun: str, for_each: Context) -> Explanation:
     """Says what there's an instance or a block for, if the keys aren't known."""
     if public_length(for_each.value()) == 0:
         return Explanation(f"No {noun}s: `for_each` is empty")
-    sentence = _how_many(noun, for_each)
     shape = shape_of(for_each)
-    if shape.default and for_each.by_default.value().length == 0:
-        return Explanation(f"{sentence}. None by default", shape=replace(shape, default=None))
     is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
-    if is_only_name and not (shape.value or shape.default or shape.is_type_by_default):
+    if is_only_name and not (shape.value or shape.planned or shape.is_type_by_default):
         return Explanation()  # The sentence would only read `for_each = var.untyped` aloud.
-    return Explanation(sentence, shape=shape)
+    return Explanation(_how_many(noun, for_each), shape=shape)
 
 
 def _how_many(noun: str, for_each: Context) -> str:
@@ -106,9 +100,13 @@ def _how_many(noun: str, for_each: Context) -> str:
     return sentence
 
 
-def _number_of_instances(count: Context) -> str | None:
-    value = count.value()
-    number = repeated(Repetition.COUNT, ANY_OBJECT, value).length
-    if number is None or not may_show(value, Detail.VALUE):
+def _number_of_instances(count: Value) -> Words | None:
+    number = repeated(Repetition.COUNT, ANY_OBJECT, count).length
+    if number is None or not may_show(count, Detail.VALUE):
         return None
-    return {0: "No instances", 1: "One instance"}.get(number, f"{number} instances")
+    return counted(number, "instance")
+
+
+def _number_of_elements(collection: Value) -> Words | None:
+    number = public_length(collection)
+    return None if number is None else counted(number, "element")

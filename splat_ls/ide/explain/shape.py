@@ -1,17 +1,33 @@
-"""Chooses what's worth showing of a node's type, its value, and its value by default."""
+"""Chooses what's worth showing of a node's type, its value for any caller, and its values in plans."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import partial
 
+from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.ide.explain.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
+from splat_ls.ide.explain.value_table import Cell, Words
 from splat_ls.intent.typos import attribute_names
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import local_value, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.references import address_length, exact_address, prefix
-from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import Call, For, Traversal, unwrap
+from splat_ls.semantic.references import exact_address, whole_block
+from splat_ls.semantic.splats import plain_splat
+from splat_ls.syntax.nodes import (
+    Binary,
+    Call,
+    Conditional,
+    For,
+    Node,
+    Object,
+    TemplateFor,
+    Traversal,
+    Tuple,
+    unwrap,
+    walk,
+)
 from splat_ls.value.outline import Group, Outline, in_call
 from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
@@ -20,31 +36,51 @@ from splat_ls.value.value import Value
 
 @dataclass(frozen=True, slots=True)
 class Shape:
-    """`value` holds for any caller, and `default` with defaults and tfvars. Both may have unknown parts."""
+    """`value` holds for any caller, and `planned` with defaults and tfvars. Both may have unknown parts."""
 
     type: Outline | None = None
     value: Outline | None = None
-    default: Outline | None = None
+    planned: Planned | None = None
     is_type_by_default: bool = False
     """Whether the type is that of a written value, because the declared one says nothing."""
 
 
 def shape_of(context: Context) -> Shape:
-    """Returns the type of a node, and the one of its two values that says more."""
+    """Returns the type of a node, and its values in plans if they say more than its value for any caller."""
     type_: Outline | None = type_of(context)
     if type_ == "any":
         type_ = None
-    elif type_ and _may_be_missing(context):
+    elif type_ and may_be_missing(context, context.scope):
         type_ = in_call("optional", type_)
-    value = telling_value(context)
-    default = telling_default(context)
-    if default and str(default) != str(value) and not is_empty_for_lack_of_input(context):
-        shape = Shape(type=type_, default=default)
-    else:
-        shape = Shape(type=type_, value=value)
-    if written := written_type(context):
+    if ends_up_secret(context):
+        return Shape(type=None if isinstance(type_, Group) else type_)  # The names in a type are the secret's keys.
+    shape = Shape(type=type_, value=telling_value(context))
+    if not common_value(context).is_wholly_known and (planned := planned_values(Plans(context).without_placeholders())):
+        shape = Shape(type=type_, planned=planned)
+    is_alike = shape.planned is None or len(shape.planned.listings) == 1  # Environments may differ in their types, too.
+    if is_alike and (written := written_type(context)):
         return replace(shape, type=written, is_type_by_default=True)
     return shape
+
+
+def values_of(context: Context) -> Shape:
+    """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
+    if context.placed.blocks[-1].type == "variable":
+        return Shape()  # `type = list(string)` only looks like a call.
+    if context.attribute.takes_addresses or not is_computed(context.node):
+        return Shape()
+    match context.node:
+        case Call(name=name) if has_trait(name, Trait.SERIALIZES):
+            return Shape()  # `jsonencode({ … })` would show its argument again, with escapes.
+        case Object() | Tuple() if not any(value.is_wholly_known for value in Plans(context).values):
+            return Shape()  # The keys of `{ name = var.name, id = aws_vpc.main.id }` have hovers of their own.
+    shape = shape_of(context)
+    return Shape(value=shape.value, planned=shape.planned)
+
+
+def is_computed(node: Node) -> bool:
+    """Returns whether a node is more than a literal."""
+    return any(isinstance(part, Traversal | Call | For | TemplateFor | Conditional | Binary) for part in walk(node))
 
 
 def type_of(context: Context) -> Outline:
@@ -66,6 +102,7 @@ def written_type(context: Context) -> Outline | None:
     """Returns the type that defaults or tfvars give a node whose own type says nothing. It has no key from tfvars."""
     if not is_untyped(context.value()):
         return None
+    context = first_environment(context)
     written = context.by_default
     if isinstance(type_of(written), Group):  # It has the names of attributes.
         written = without_tfvars(context)
@@ -81,21 +118,33 @@ def without_tfvars(context: Context) -> Context:
 
 
 def telling_value(context: Context) -> Outline | None:
-    """Returns the value of a node if it says more than its type, which `[(string), (string)]` doesn't."""
-    value = context.value()
-    if _may_be_missing(context):
+    """Returns the value of a node for any caller, if it says more than its type."""
+    return _telling_outline(context, common_value(context))
+
+
+def planned_values(plans: Plans) -> Planned | None:
+    """Returns the values of a node with defaults and tfvars, if they say more than its value for any caller."""
+    return plans.show(partial(_planned_cell, plans.context))
+
+
+def counted(number: int, noun: str) -> Words:
+    return Words(f"{number or 'no'} {noun}{'' if number == 1 else 's'}")
+
+
+def _telling_outline(context: Context, value: Value) -> Outline | None:
+    """Returns one of a node's values if it says more than the type, which `[(string), (string)]` doesn't."""
+    return value_outline(value) if _builds_map(context) or _has_known_part(value) else None
+
+
+def _planned_cell(context: Context, value: Value) -> Cell | None:
+    """Returns a node's value in a plan, or else its length if only the plan knows that."""
+    if outline := _telling_outline(context, value):
+        return outline
+    if not value.is_sequence or value.length in (None, context.value().length) or value_outline(value) is None:
         return None
-    if _builds_map(context) or _has_known_part(value):
-        return value_outline(value)
-    return None
-
-
-def telling_default(context: Context) -> Outline | None:
-    """Returns the value of a node with defaults and tfvars, if it says more than its type."""
-    default = context.by_default.value()
-    if default.length != context.value().length:
-        return value_outline(default)  # For a switch, `[(string)]` says that it's on.
-    return telling_value(context.by_default)
+    splat = plain_splat(context)
+    are_instances = whole_block(context, splat.site.source if splat else context.expression) is not None
+    return counted(len(value.members), "instance" if are_instances else "element")
 
 
 def is_untyped(value: Value) -> bool:
@@ -103,28 +152,6 @@ def is_untyped(value: Value) -> bool:
     if value.is_sequence or (value.is_map and not value.resource_type and not attribute_names(value)):
         value = value.each
     return not value.type.kinds - {Kind.UNTYPED}
-
-
-def is_empty_for_lack_of_input(context: Context) -> bool:
-    """Returns whether a node is only empty by default because of a variable like `disks = []`, not of a switch."""
-    if not _suggests_no_elements(context.by_default.value()):
-        return False
-    module = context.module
-    variables = [address for address in module.addresses if address.startswith("var.")]
-    collections = {address for address in variables if _has_empty_collection(module.by_default.value(address))}
-    attribute = AttributeContext(module.without_defaults(collections), context.placed)
-    return not _suggests_no_elements(Context(attribute, context.node, context.parents).value())
-
-
-def _suggests_no_elements(value: Value) -> bool:
-    """Returns whether a value is an empty collection, or what `one`, `join`, `length` or `alltrue` make of one."""
-    return value.length == 0 or value.data in (None, "", 0) or value.data is True
-
-
-def _has_empty_collection(value: Value) -> bool:
-    if value.is_primitive:
-        return False
-    return value.length == 0 or value.is_null or any(map(_has_empty_collection, value.members))
 
 
 def _builds_map(context: Context) -> bool:
@@ -138,15 +165,6 @@ def _builds_map(context: Context) -> bool:
             # `merge(local.fixed, { for … })`. With values of mixed types, it's an object with some more attributes.
             return any(isinstance(unwrap(argument), For) for argument in arguments)
     return False
-
-
-def _may_be_missing(context: Context) -> bool:
-    """Returns whether a node reads an attribute that only some elements have. Its value would say that all do."""
-    node = context.node
-    if not isinstance(node, Traversal) or len(node.steps) <= address_length(context, node):
-        return False
-    owner = context.value(prefix(node, len(node.steps) - 1))
-    return step_name(node.steps[-1]) in owner.optional_names
 
 
 def _has_known_part(value: Value) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from splat_ls.ide.explain.explanation import Explanation, explain
+from splat_ls.ide.explain.explanation import Explanation, explain, meaning
 from splat_ls.semantic.context import contexts
 from tests.module.support import module_of
 from tests.support.answer import evaluated
@@ -39,7 +39,7 @@ def explained(locals_: str, expression: str) -> tuple[Explanation | None, Any]:
     if placed.attribute.name != "it" or placed.attribute.value is None or placed.attribute.has_invalid_splat:
         return None, None
     context = next(contexts(module, placed))
-    return explain(context), context.scope
+    return meaning(context) and explain(context), context.scope
 
 
 def false_claim(said: Explanation, scope: Any, value: Any) -> str | None:

@@ -1,4 +1,7 @@
-"""Whole hovers, as plain text. Each example in `hovers/` is code with a cursor, and its hover in `#>` comments."""
+"""Whole hovers, as plain text. Each example in `hovers/` is code with a cursor, and its hover in `#>` comments.
+
+`#- path` starts another file. The tfvars files in `envs/` are environments.
+"""
 
 import re
 from pathlib import Path
@@ -7,19 +10,33 @@ import pytest
 
 from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
+from splat_ls.module.environments import TfvarsFile
+from splat_ls.module.module import Module
+from splat_ls.module.parse_file import parse_tfvars
 from tests.module.support import module_of
 
 FOLDER = Path(__file__).parent / "hovers"
 DECLARATIONS = (FOLDER / "declarations.txt").read_text("utf-8")
 EXAMPLES = [
     example
-    for topic in ("calls", "loops", "mistakes", "names", "repetition", "shapes", "splats")
+    for topic in ("calls", "loops", "mistakes", "names", "repetition", "shapes", "splats", "values", "tables")
     for example in (FOLDER / f"{topic}.txt").read_text("utf-8").split("\n\n")
 ]
 
 
+def module_with_environments(files):
+    """Returns the module of some files. Those in `envs/` are its environments."""
+    paths = [path for path in files if path.startswith("envs/")]
+    candidates = tuple(TfvarsFile(path, path, parse_tfvars(path, files[path])) for path in paths)
+    module = module_of(files)
+    trees = module.sources.index.trees
+    return Module(lambda: trees, candidates=lambda: candidates) if candidates else module
+
+
 def hover_lines(marked):
-    module = module_of({"declarations.tf": DECLARATIONS, "main.tf": marked.replace("$0", "")})
+    main, *others = re.split(r"\n#- (\S+)\n", marked.replace("$0", ""))
+    files = {"declarations.tf": DECLARATIONS, "main.tf": main, **dict(zip(others[::2], others[1::2], strict=True))}
+    module = module_with_environments(files)
     found = hover(module.files["main.tf"], module, marked.index("$0"))
     if found is None:
         return ["(no hover)"]

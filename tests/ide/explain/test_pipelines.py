@@ -98,7 +98,11 @@ HOVERS = {
     "$0for_each = { for i": "One instance for each disk, keyed by its position\nType: map(object({ size = number }))",
     "name = each.$0value": 'One of the instances\' keys\nValue: ["a"]',
     "each.$0key": 'One of the instances\' keys\nBy default: ["dev-app", "prod-db"]',
-    "$0each.value.vpc": "An element of `local.subnets`\nType: object({ key = string, vpc = string })",
+    "$0each.value.vpc": (
+        "An element of `local.subnets`\nBy default:\n"
+        '["dev-app"] = { key = "dev-app", vpc = (string) }\n["prod-db"] = { key = "prod-db", vpc = (string) }\n'
+        "Type: object({ key = string, vpc = string })"
+    ),
     "each.value.$0vpc": "The `vpc` of an element of `local.subnets`\nType: string",
     "$0for_each = var.disks": (
         "One `ebs_block_device` block for each element of `var.disks`\nType: list(object({ size = number }))"
@@ -114,11 +118,11 @@ HOVERS = {
         "Type: map(bool)\nBy default: { dev = true, prod = false }"
     ),
     "$0count = 2": "2 instances",
-    "$0count = var.on": "No instances by default",
+    "$0count = var.on": "By default: no instances",
     "$0count = var.secret": "",
     "$0count = length": "",
     "$0plain =": "",
-    "local.$0plain": "",
+    "local.$0plain": 'Value: ["a"]',
     "$0tags ": "",
 }
 

@@ -259,7 +259,7 @@ def test_sentences(expression: str, sentence: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "expression", ["upper(var.region)", 'join(",", var.zones)', "one(var.zones)", "[var.on]", "1 + 1"]
+    "expression", ["upper(var.any)", 'join(",", var.zones)', "one(var.zones)", "[var.on]", '"text"']
 )
 def test_nothing_to_say(expression: str) -> None:
     assert [said(expression, at) for at in range(len(expression))] == [None] * len(expression)
@@ -295,11 +295,13 @@ def test_loop_variables(marked, expected):
     assert (found and (found.sentence, str(found.shape.type))) == expected
 
 
-@pytest.mark.parametrize(("tfvars", "value"), [("", "[20, 40]"), ("sizes = [{ gb = 8 }]", "[8]")])
+@pytest.mark.parametrize(
+    ("tfvars", "value"), [("", "By default: `[20, 40]`"), ("sizes = [{ gb = 8 }]", "With `terraform.tfvars`: `[8]`")]
+)
 def test_value_by_default(tmp_path, tfvars, value):
     (tmp_path / "terraform.tfvars").write_text(tfvars)
     file = Editor(tmp_path).open("main.tf", DECLARATIONS + "locals { x = var.sizes[*].gb }")
-    assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\nBy default: `{value}`")
+    assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\n{value}")
 
 
 @pytest.mark.parametrize("example", LOOPS.strip().split("\n\n"))

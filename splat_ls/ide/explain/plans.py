@@ -1,0 +1,269 @@
+"""Evaluates a node as plans do: in each environment, and in each instance of the blocks around it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final, NamedTuple, TypeAlias
+
+from splat_ls.diagnose.value_source import tfvars_files
+from splat_ls.evaluate.evaluate import evaluate, new_state
+from splat_ls.evaluate.loops import body_scope
+from splat_ls.ide.explain.value_table import Cell, Listing, Words
+from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys, instances_read
+from splat_ls.module.module import Module
+from splat_ls.module.variables import is_secret
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.references import address_length, leading_address, prefix
+from splat_ls.splat.site import step_name
+from splat_ls.syntax.nodes import Call, Node, Traversal, mentions, walk
+from splat_ls.text.markup import code_span
+from splat_ls.value.guard import UNGUARDED
+from splat_ls.value.scope import Scope
+from splat_ls.value.state import MAX_STEPS
+from splat_ls.value.type import UNKNOWN_TYPE
+from splat_ls.value.value import Tristate, Value, unknown_value
+
+View: TypeAlias = Callable[[Value], "Cell | None"]
+"""Returns what there is to show of a value, None if that's nothing."""
+
+_HOVER_BUDGET: Final = 6_000
+"""The evaluation steps and parts of values in one hover. It's no time limit, so the text is the same on any machine."""
+
+_NOT_KNOWN: Final = Words("not known")
+
+
+@dataclass(frozen=True, slots=True)
+class Planned:
+    """What plans make of a node. `label` has code in backticks, and `skipped` environments exceeded the budget."""
+
+    label: str
+    listings: tuple[Listing, ...]
+    files: tuple[str, ...] = ()
+    """The tfvars files that set the node's variables."""
+    skipped: int = 0
+
+    @property
+    def only_cell(self) -> Cell | None:
+        """The one value in all environments and instances, None if it takes a table."""
+        if len(self.listings) > 1 or self.skipped:
+            return None
+        return self.listings[0].cells.get(())
+
+
+class _Sample(NamedTuple):
+    """The values in one environment. There are none if the block has no instances."""
+
+    values: Mapping[InstanceKeys, Value]
+    instance_count: int
+    cost: int
+
+
+@dataclass(frozen=True)
+class Plans:
+    """A node in the plans of its module, in which passwords from tfvars are unknown. It's evaluated on first use."""
+
+    context: Context
+    unknown_variables: frozenset[str] = frozenset()
+    budget: int = _HOVER_BUDGET
+
+    @property
+    def _environments(self) -> Mapping[str, Module]:
+        return self.context.module.environments
+
+    @property
+    def values(self) -> list[Value]:
+        return [value for sample in self._samples.values() for value in sample.values.values()]
+
+    @property
+    def failing(self) -> list[Context]:
+        """The node in each environment whose plan can't evaluate it."""
+        names = [name for name, sample in self._samples.items() if any(value.error for value in sample.values.values())]
+        return [_in_module(self.context, self._environments[name]) for name in names]
+
+    def without_placeholders(self) -> Plans:
+        """Returns the plans without the empty defaults that would decide the result, since callers replace those."""
+        placeholders = set()
+        if all(map(_suggests_no_elements, self.values)):  # `join(",", var.disks[*].name)` with `default = []`
+            placeholders |= self._defaults(_has_empty_collection)
+        if any(map(_has_text, self.values)):  # `"${var.prefix}-bucket"` with `default = ""`
+            placeholders |= self._defaults(lambda default: default.data == "")
+        return replace(self, unknown_variables=frozenset(placeholders)) if placeholders else self
+
+    def show(self, view: View) -> Planned | None:
+        """Returns a view of all values. None if it shows nothing that the view of any caller's value doesn't."""
+        if ends_up_secret(self.context):
+            return None
+        for_any_caller = str(view(common_value(self.context)))
+        if all(cell is None or str(cell) == for_any_caller for cell in map(view, self.values)):
+            return None
+        listings = [_listing(name, sample, view) for name, sample in self._samples.items()]
+        if all(map(_is_uniform, listings)):
+            listings = [_without_keys(listing) for listing in listings]
+
+        files = [tfvars_files(module, self._variables) for module in self._environments.values()]
+        merged = _merged(listings, _short_names(list(self._environments)))
+        skipped = len(self._environments) - len(listings)
+        label = "Value" if len(merged) > 1 or skipped else self._label(files)
+        all_files = dict.fromkeys(file for own_files in files for file in own_files)
+        return Planned(label, merged, files=tuple(all_files), skipped=skipped)
+
+    def _label(self, files: Sequence[tuple[str, ...]]) -> str:
+        """Returns the label of values that all environments share, given each one's tfvars files."""
+        if len(set(files)) == 1 and files[0]:
+            return f"With {' and '.join(map(code_span, files[0]))}"
+        return "By default" if len(self._environments) == 1 and self._variables else "Value"
+
+    @cached_property
+    def _samples(self) -> Mapping[str, _Sample]:
+        samples = {}
+        spent = 0
+        for name, module in self._environments.items():
+            if spent > self.budget:
+                break
+            plan = module.without_passwords().without_defaults(self.unknown_variables)
+            samples[name] = _sample(_in_module(self.context, plan), budget=self.budget // len(self._environments))
+            spent += samples[name].cost
+        return samples
+
+    @cached_property
+    def _variables(self) -> frozenset[str]:
+        """The variables that the node can depend on, which may be fewer than its attribute's."""
+        context = self.context
+        code = _with_loops(context)
+        in_attribute = context.module.variables_read(context.placed)
+        if any(mentions(code, name) for name in context.attribute.scope.bound):
+            return in_attribute
+        read = [context.module.inputs.of_address(address) for address in map(leading_address, walk(code)) if address]
+        return in_attribute & frozenset().union(*(in_attribute if own is None else own for own in read))
+
+    def _defaults(self, matches: Callable[[Value], bool]) -> set[str]:
+        """Returns the node's variables that no tfvars file sets, and whose default matches."""
+        modules = self._environments.values()
+        unset = [variable for variable in self._variables if not any(tfvars_files(own, {variable}) for own in modules)]
+        return {variable for variable in unset if matches(self.context.module.by_default.value(variable))}
+
+
+def first_environment(context: Context) -> Context:
+    """Returns a node in its module's first environment. Where there are any, no plan has the defaults alone."""
+    return _in_module(context, next(iter(context.module.environments.values())))
+
+
+def ends_up_secret(context: Context) -> bool:
+    """Returns whether a node is in `sensitive(…)`, a sensitive output, or the argument for a sensitive variable."""
+    if any(isinstance(parent, Call) and parent.name == "sensitive" for parent in context.parents):
+        return True
+    attribute = context.attribute
+    receiver = attribute.child.declaration(attribute.child_variable) if attribute.child else attribute.owner
+    return receiver is not None and is_secret(receiver)
+
+
+def common_value(context: Context) -> Value:
+    """Returns what holds for a node with any caller, and in all instances and turns of loops."""
+    return unknown_value() if may_be_missing(context, context.scope) else context.value()
+
+
+def may_be_missing(context: Context, scope: Scope) -> bool:
+    """Returns whether a node reads an attribute that only some elements have. Its value would say that all do."""
+    node = context.node
+    if not isinstance(node, Traversal) or len(node.steps) <= address_length(context, node):
+        return False
+    owner = evaluate(prefix(node, len(node.steps) - 1), scope)
+    return step_name(node.steps[-1]) in owner.optional_names
+
+
+def _in_module(context: Context, module: Module) -> Context:
+    return context if module is context.module else replace(context, attribute=AttributeContext(module, context.placed))
+
+
+def _with_loops(context: Context) -> Node:
+    """Returns the outermost loop whose variables a node can use, or else the node."""
+    return next(iter(context.enclosing_loops), context.node)
+
+
+def _sample(planned: Context, budget: int) -> _Sample:
+    """Evaluates a node in the instances of one plan, until the budget is spent."""
+    if planned.attribute.reach is Tristate.NO:
+        return _Sample({}, instance_count=0, cost=0)
+    instances = instances_read(planned.module, planned.placed, _with_loops(planned))
+    values = {}
+    cost = 0
+    for instance in instances:
+        values[instance.keys], steps = _evaluate(planned, planned.attribute.scope.with_names(instance.bound))
+        cost += steps + values[instance.keys].size
+        if cost > budget:
+            break
+    return _Sample(values, instance_count=len(instances), cost=cost)
+
+
+def _evaluate(context: Context, scope: Scope) -> tuple[Value, int]:
+    """Returns a node's value for any element of the loops around it, and the number of steps that this took."""
+    state = new_state()
+    for loop in context.enclosing_loops:
+        scope = body_scope(loop, state.value(loop.source, scope), scope)
+    attempt = state.attempt_value(context.expression, scope, UNGUARDED)
+    value = attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
+    return unknown_value() if may_be_missing(context, scope) else value, MAX_STEPS - state.steps
+
+
+def _listing(environment: str, sample: _Sample, view: View) -> Listing:
+    if not sample.values:
+        return Listing((environment,), {(): Words("no instances")})
+    cells = {keys: view(value) or _why_not_shown(value) for keys, value in sample.values.items()}
+    listing = Listing((environment,), cells, instance_count=sample.instance_count)
+    is_unknown = _is_uniform(listing) and _NOT_KNOWN in cells.values()
+    return _without_keys(listing) if is_unknown else listing
+
+
+def _why_not_shown(value: Value) -> Words:
+    if value.error:
+        return Words("no value")
+    return Words("sensitive") if value.tainted_within else _NOT_KNOWN
+
+
+def _is_uniform(listing: Listing) -> bool:
+    """Returns whether all instances have the same value."""
+    is_complete = len(listing.cells) == listing.instance_count < MAX_LISTED
+    return is_complete and len(set(map(str, listing.cells.values()))) == 1
+
+
+def _without_keys(listing: Listing) -> Listing:
+    return Listing(listing.environments, {(): next(iter(listing.cells.values()))})
+
+
+def _merged(listings: Iterable[Listing], names: Mapping[str, str]) -> tuple[Listing, ...]:
+    """Joins the environments with equal values, under their short names. If that's all of them, they need none."""
+    groups: dict[object, list[Listing]] = {}
+    for listing in listings:
+        content = listing.instance_count, *listing.cells, *map(str, listing.cells.values())
+        groups.setdefault(content, []).append(listing)
+    merged = []
+    for group in groups.values():
+        environments = tuple(names[listing.environments[0]] for listing in group)
+        merged.append(replace(group[0], environments=() if len(group) == len(names) else environments))
+    return tuple(merged)
+
+
+def _short_names(paths: Sequence[str]) -> dict[str, str]:
+    """Leaves out what all paths have: `dev` for `envs/dev.tfvars`, and for `env/dev/terraform.tfvars`."""
+    parts = [path.removesuffix(".json").removesuffix(".tfvars").split("/") for path in paths]
+    common = set.intersection(*map(set, parts))
+    names = ["/".join(part for part in own if part not in common) for own in parts]
+    are_distinct = all(names) and len(set(names)) == len(names)
+    return dict(zip(paths, names if are_distinct else paths, strict=True))
+
+
+def _suggests_no_elements(value: Value) -> bool:
+    """Returns whether a value is an empty collection, or what `one`, `join`, `length` or `alltrue` make of one."""
+    return value.length == 0 or value.data in (None, "", 0) or value.data is True
+
+
+def _has_empty_collection(value: Value) -> bool:
+    if value.is_primitive:
+        return False
+    return value.length == 0 or value.is_null or any(map(_has_empty_collection, value.members))
+
+
+def _has_text(value: Value) -> bool:
+    return isinstance(value.data, str) or any(map(_has_text, value.members))

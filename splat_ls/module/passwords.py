@@ -1,0 +1,42 @@
+"""Hides the values in tfvars that look like secrets, in case nobody has marked their variables as sensitive."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import Final
+
+from splat_ls.evaluate.evaluate import evaluate
+from splat_ls.module.declaration import tfvars_address
+from splat_ls.module.resolve import Resolver
+from splat_ls.value.scope import Scope
+from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_value, unknown_value
+
+_SECRET_NAME: Final = re.compile(
+    r"(?i:pass(word|wd|phrase)|secret|token|credential|(api|access|private)[-_]?key)s?(?![a-z])"
+)
+"""It matches in `db_password`, `SECRET_KEY` and `apiKeys`, but not in `tokenizer`."""
+
+
+def has_password(module: Resolver, variable: str) -> bool:
+    """Returns whether `without_passwords` changes the value that a tfvars file gives a variable."""
+    in_tfvars = module.declaration(tfvars_address(variable))
+    written = in_tfvars.expression("value") if in_tfvars else None
+    if written is None:
+        return False
+    value = evaluate(written, Scope())
+    return without_passwords(value, variable) is not value
+
+
+def without_passwords(value: Value, name: str) -> Value:
+    """Makes everything unknown that's under a name like `password`. Returns the same object if there's nothing."""
+    if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
+        return value
+    if _SECRET_NAME.search(name):
+        # The keys of a map may be secrets too, and they're a part of its type.
+        return replace(value, data=UNKNOWN) if value.is_primitive else unknown_value(null=Nullness.NEVER)
+    names = value.names or [""] * len(value.members)
+    members = tuple(map(without_passwords, value.members, names))
+    if all(new is old for new, old in zip(members, value.members, strict=True)):
+        return value
+    return object_value(dict(zip(names, members, strict=True))) if value.is_map else tuple_value(members)

@@ -1,0 +1,72 @@
+"""The layout of tables: they fit, different values look different, and users' text stays text."""
+
+import re
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from splat_ls.ide.explain.hover_text import hover_text
+from splat_ls.ide.hover import hover
+from tests.ide.explain.test_hover_text import module_with_environments
+
+LONG = "x" * 70
+TEXTS = st.lists(st.sampled_from(["a", "b", LONG]), max_size=3).map(lambda parts: f'"{"".join(parts)}"')
+VALUES = st.recursive(
+    TEXTS,
+    lambda inner: (
+        st.lists(inner, max_size=3).map(lambda items: f"[{', '.join(items)}]")
+        | st.lists(inner, max_size=3).map(lambda items: f"{{ {', '.join(map('k{} = {}'.format, range(3), items))} }}")
+    ),
+    max_leaves=6,
+)
+
+
+def markdown(tfvars, repetition=""):
+    text = (
+        f'variable "v" {{}}\nresource "a" "b" {{\n  {repetition}\n  x = {"each.value" if repetition else "var.v"}\n}}\n'
+    )
+    module = module_with_environments({"main.tf": text, **tfvars})
+    found = hover(module.files["main.tf"], module, text.index("x ="))
+    return hover_text(found.explanation, is_markdown=True)
+
+
+def table(tfvars, repetition=""):
+    return markdown(tfvars, repetition).split("\n")[2:-1]
+
+
+@given(st.lists(VALUES, min_size=2, max_size=6, unique=True))
+def test_different_values_never_look_the_same(values):
+    lines = table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)})
+    assert len({line.partition(" = ")[2] for line in lines}) == len(values)
+    assert max(map(len, lines)) <= 78
+
+
+def test_a_table_counts_the_environments_that_have_no_room():
+    lines = table({f"envs/e{number:02}.tfvars": f"v = {number}" for number in range(13)})
+    assert lines[8:] == ["e08 = 8", "# and 4 more"]
+
+
+def test_a_line_counts_the_names_that_have_no_room():
+    lines = table({f"envs/region-{number}.tfvars": f"v = {number // 6}" for number in range(7)})
+    assert lines[0] == "region-0, region-1, region-2 and 3 more = 0"
+
+
+def test_environments_share_the_lines():
+    tfvars = {f"envs/e{number}.tfvars": f"v = {{ a = {number}, b = 8, c = 9 }}" for number in range(6)}
+    lines = table(tfvars, "for_each = var.v")
+    assert lines[6:] == [
+        'e3 ["a"] = 3',
+        '   ["b"] = 8 # and 1 more',
+        'e4 ["a"] = 4 # and 2 more',
+        'e5 ["a"] = 5 # and 2 more',
+    ]
+
+
+def test_values_keys_and_file_names_stay_text():
+    attack = "```\\n[x](y)<b>\\u202e"
+    value = f'v = {{ "{attack}" = "{attack}", b = "c" }}'
+    shown = markdown({"envs/\n````\n\x1b.tfvars": value, "envs/b.tfvars": "v = {}"}, "for_each = var.v")
+    label, opener, *lines, closer = shown.split("\n")
+    assert (label, opener, len(lines), closer) == ("Value:", "`````terraform", 3, "`````")
+    assert not re.search("[\x1b\u202e]", shown)
+    assert markdown({"envs/`[x](y).tfvars": "v = 1"}) == "With ``envs/`[x](y).tfvars``: `1`"
