@@ -1,19 +1,25 @@
-"""Hovers of random locals: their type and value, read back from the text, fit what the engine computes."""
+"""Hovers of random code: their types, values and tables, read back from the text, fit what the engine computes."""
 
 from __future__ import annotations
 
+import json
 import re
+from decimal import Decimal
+from random import Random
 
 import pytest
 
 from splat_ls.evaluate.evaluate import evaluate
+from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
 from splat_ls.syntax.nodes import Call, Object, Tuple, Variable, key_name
 from splat_ls.syntax.parser import parse_expression
+from tests.ide.explain.test_hover_text import module_with_environments
 from tests.module.support import module_of
 from tests.support.answer import scope_of
 from tests.support.engine import SEED, ask
-from tests.support.random_expressions import LOCALS, random_expressions
+from tests.support.random_expressions import LOCALS, random_expression, random_expressions
+from tests.support.terraform import planned_inputs, write
 
 LOCAL = re.compile(r"^(\w+) = (.*)$", re.MULTILINE)
 TYPES = {
@@ -118,5 +124,114 @@ def test_random_hovers(types):
         (code, value, answer.value)
         for (code, value, answer), written in zip(literals, read_back, strict=True)
         if written.value != answer.value or answer.sensitive
+    ]
+    assert false_values == []
+
+
+VARIABLES = """
+variable "stage" { type = string }
+variable "size" { default = 2 }
+variable "on" { default = false }
+variable "zones" { type = list(string) }
+variable "pools" { type = map(object({ id = string, l = optional(list(number), [7]) })) }
+"""
+ENVIRONMENTS = {
+    "dev": 'stage = "dev"\nsize = 0\nzones = []\npools = { a = { id = "p", l = [] } }\n',
+    "prod": 'stage = "prod"\nsize = 3\non = true\nzones = ["b", "a"]\npools = { a = { id = "q" }, b = { id = "" } }\n',
+    "test": 'stage = "dev"\nzones = ["a"]\npools = { c = { id = "r", l = [1, 2] } }\n',
+}
+INPUTS = {
+    "string": 'var.stage | "a"',
+    "number": "var.size | 1",
+    "bool": "var.on | true",
+    "sequence": "var.zones | values(var.pools) | [1, 2]",
+    "mapping": "var.pools | { a = var.stage }",
+    "null": "null",
+    "name": "id | l | a",
+}
+REPETITIONS = {
+    "": [],
+    "count = var.size": ["count.index"],
+    "count = var.on ? 2 : 0": ["count.index"],
+    "for_each = toset(var.zones)": ["each.key", "each.value"],
+    "for_each = var.pools": ["each.key", "each.value"],
+}
+"""The names that each one binds."""
+ROW = re.compile(r"(?P<names>[a-z, ]*)(?P<keys>\S*) += (?P<value>.*?)(?: # and \d+ more)?")
+
+
+def random_resource(random):
+    """Returns a repetition, the source of a `dynamic` block or None, and an expression that can read both."""
+    repetition = random.choice(list(REPETITIONS))
+    sources = [None, None, "var.zones", "toset(var.zones)", "var.pools"]
+    source = random.choice([*sources, "each.value.l"] if "pools" in repetition else sources)
+    names = REPETITIONS[repetition] + (["rule.key", "rule.value"] if source else [])
+    return repetition, source, random_expression(random, "any", 2, INPUTS, names)
+
+
+def as_hovered(number, repetition, source, code):
+    body = f"input = {code}"
+    if source:
+        body = f'dynamic "rule" {{\nfor_each = {source}\ncontent {{\n{body}\n}}\n}}'
+    return f'resource "terraform_data" "r{number}" {{\n{repetition}\n{body}\n}}\n'
+
+
+def as_planned(number, repetition, source, code):
+    """`terraform_data` has no nested blocks, so a `for` binds the iterator. The input lists keys and results."""
+    result = f'try(nonsensitive(jsonencode({code})), "fails")'
+    rows = f'[["", {result}]]'
+    if source:
+        iterators = f"[for key, value in {source} : {{ key = key, value = value }}]"
+        rows = f'[for rule in {iterators} : ["[${{jsonencode(rule.key)}}]", {result}]]'
+    return f'resource "terraform_data" "r{number}" {{\n{repetition}\ninput = {rows}\n}}\n'
+
+
+def claims(text):
+    """Yields the environment, the start of the instances' keys, and the value of each line of a hover."""
+    label, _, values = text.partition(":")
+    assert label in ("Value", "By default")
+    rows = [ROW.fullmatch(line) for line in values.split("\n")[1:]]
+    if not (rows and all(rows)):
+        yield from ((name, "", values.strip()) for name in ENVIRONMENTS)
+        return
+    names = list(ENVIRONMENTS)
+    for row in rows:
+        names = re.findall(r"\w+", row["names"]) or names
+        yield from ((name, row["keys"], row["value"]) for name in names)
+
+
+@pytest.mark.engine
+def test_random_tables(tmp_path):
+    random = Random(SEED)
+    resources = [(number, *random_resource(random)) for number in range(400)]
+    tfvars = {f"envs/{name}.tfvars": text for name, text in ENVIRONMENTS.items()}
+    write(tmp_path, {**tfvars, "main.tf": VARIABLES + "".join(as_planned(*resource) for resource in resources)})
+    results = {}
+    for name in ENVIRONMENTS:
+        for (address, instance), rows in planned_inputs(tmp_path, f"envs/{name}.tfvars").items():
+            results.setdefault((name, address), {}).update({instance + block: result for block, result in rows})
+
+    text = VARIABLES + "".join(as_hovered(*resource) for resource in resources)
+    module = module_with_environments({**tfvars, "main.tf": text})
+    tree = module.files["main.tf"]
+    claimed = []
+    for (number, *resource), name in zip(resources, re.finditer("^input", text, re.MULTILINE), strict=True):
+        found = hover(tree, module, name.start())
+        for environment, keys, value in claims(hover_text(found.explanation, is_markdown=False)) if found else ():
+            planned = results.get((environment, f"r{number}"), {})
+            covered = [result for own_keys, result in planned.items() if own_keys.startswith(keys)]
+            claimed.append((value, covered, keys, environment, resource))
+
+    absent = [claim for claim in claimed if claim[0] == "(no instances)"]
+    assert len(absent) > 50
+    assert [claim for claim in absent if claim[1]] == []
+    literals = [claim for claim in claimed if not re.search(r"[(…#]|^(\d+|no) (element|instance)", claim[0])]
+    assert sum(bool(covered and keys) for _, covered, keys, *_ in literals) > 150
+    read_back = ask([value for value, *_ in literals])
+    # A value only holds if the code works: `[1][var.size] == null` is false, or fails.
+    false_values = [
+        claim
+        for claim, written in zip(literals, read_back, strict=True)
+        if any(result != "fails" and json.loads(result, parse_float=Decimal) != written.value for result in claim[1])
     ]
     assert false_values == []

@@ -66,6 +66,19 @@ def outputs(folder: Path) -> dict:
     return {name: output["value"] for name, output in json.loads(done.stdout).items()}
 
 
+def planned_inputs(folder: Path, var_file: str) -> dict:
+    """Plans a module of `terraform_data`, and returns each `input` by its resource's name and a key like `[0]`."""
+    plan = ["plan", "-input=false", f"-var-file={var_file}", "-out=plan"]
+    for command in (["init"], plan, ["show", "-json", "plan"]):
+        done = _run(folder, command[0], "-no-color", *command[1:])
+        assert not done.returncode, done.stderr[:3000]
+    inputs = {}
+    for resource in json.loads(done.stdout)["resource_changes"]:
+        _, _, key = resource["address"].partition(resource["name"])
+        inputs[resource["name"], key] = resource["change"]["after"]["input"]
+    return inputs
+
+
 def failing_tests(folder: Path) -> str:
     """Runs the tests of the module in a folder and returns what's printed if one fails."""
     _run(folder, "init", "-input=false", "-backend=false")
