@@ -66,6 +66,19 @@ test("a finding is explained, and a click applies a fix", async () => {
   await page.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
+test("values are listed for each instance", async () => {
+  await page.getByLabel("Examples").focus();
+  await page.getByLabel("Examples").selectOption("See the value in each instance");
+  await page.locator("#here pre", { hasText: '["web"] = [80, 443]' }).waitFor();
+  await page.locator(".cm-line", { hasText: "cidrsubnet" }).click({ position: { x: 30, y: 10 } }); // On `range`.
+  await page.locator("#here pre", { hasText: '["db"]  = "10.0.2.0/24"' }).waitFor();
+});
+
+test("a length is shown in words", async () => {
+  await editorOf(page).fill('variable "n" { default = 2 }\nresource "a" "b" { count = var.n }\nids = a.b[*].id');
+  await page.locator("#here pre", { hasText: "2 instances" }).waitFor();
+});
+
 test("a legacy splat that fails shows what it means, and what was probably meant", async () => {
   await editorOf(page).fill('hosts = [{ nics = [{ ip = "a" }] }]\nips = local.hosts.*.nics[0].ip');
   await page.locator("#here", { hasText: /It means\[for o in local.hosts : o.nics\]\[0\].ipProbably meant\[for o in local.hosts : o.nics\[0\].ip\]/ }).waitFor();

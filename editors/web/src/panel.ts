@@ -13,7 +13,7 @@ const SHOWN_FINDINGS = 100;
 
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
-const RESULT = /^(?<label>Type|Type by default|Value|By default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5)$/s;
+const RESULT = /^(?<label>Type|Type by default|Value|By default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -45,7 +45,7 @@ export function panel(here: HTMLElement, all: HTMLElement): Extension {
       if (!isOutdated) {
         view.dispatch({ effects: explain.of(meaning.range) });
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
-        here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means."]));
+        here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means, or to any expression to see its value."]));
         all.replaceChildren(...list(view));
       }
     }
@@ -98,7 +98,7 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   const repair = parts.some((part) => part.endsWith("Probably meant:")) ? blocks.pop() : undefined;
   const results = parts.flatMap((part) => {
     const found = RESULT.exec(part)?.groups;
-    return found ? [{ label: found.label!, text: found.line ?? found.lines! }] : [];
+    return found ? [{ label: found.label!, text: found.line ?? found.lines ?? found.words! }] : [];
   });
   const { start, end } = hover.range!;
   return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, code: blocks[0], repair, results };
