@@ -34,7 +34,7 @@ def main() -> None:
             elif options.smoke:
                 _print_table(server.callers(generated, generated.parent, scale))
             _print_table(check.growth(folder / "growth", scale))
-            _print_table(check.environments(folder / "environments", scale))
+            _print_table(check.generated(folder / "inputs", scale, options.other_version))
         if options.compare or options.smoke:
             _print_table(comparison.compare(folder / "comparison", limit=1 if options.smoke else None))
 
@@ -47,7 +47,7 @@ def _parse_options() -> argparse.Namespace:
         "--other-version",
         type=Path,
         metavar="PROGRAM",
-        help="another splat-ls to time in those folders, and in files with findings",
+        help="the splat-ls of another virtual environment, to measure next to this one",
     )
     add("--file", type=Path, help="a real file to time keystrokes in; it isn't changed")
     add(

@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 import os
+import pstats
+import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from statistics import median
 
 from benchmarks import inputs
-from benchmarks.process import SPLAT_LS, Run, run
+from benchmarks.process import SPLAT_LS, Run, run, versions
 
+_CHECK = ("check", "--exit-zero", "--jobs", "1")
+_CHECKED = (0, 2)
+"""The status is 2 if a repository has a file that doesn't parse."""
+_COSTS = ("Program", "CPU time", "Peak memory", "Function calls")
 _RUNS = 3
 # tflint skips the rest of a folder when it fails there, so beyond this share of folders its time says little.
 _MAX_FAILED_SHARE = 0.25
@@ -22,22 +28,29 @@ _GROWTH = (
 
 
 def repositories(folders: Sequence[Path], other_version: Path | None) -> Iterator[Sequence[str]]:
-    """Measures CPU time, which depends less than wall time on the number of cores and on other programs."""
-    programs: dict[str, Sequence[str]] = {"`splat-ls check`": SPLAT_LS}
-    if other_version:
-        programs["Other version"] = ["env", "-u", "PYTHONPATH", str(other_version.absolute())]  # See `install`.
-    yield "Repository", "Lines of `.tf`", *programs, "`tflint --recursive`", "Folders where tflint fails"
+    yield "Repository", "Lines of `.tf`", *_COSTS
     for folder in folders:
         files = [path for path in folder.rglob("*.tf") if path.is_file()]
         lines = sum(path.read_bytes().count(b"\n") for path in files)
-        seconds: dict[str, list[float]] = {name: [] for name in programs}
-        for _ in range(_RUNS):
-            for name, program in programs.items():
-                # The status is 2 if the repository has a file that doesn't parse.
-                seconds[name].append(run([*program, "check", "--exit-zero"], folder, statuses=(0, 2)).cpu_seconds)
-        medians = [f"{median(times):.1f} s" for times in seconds.values()]
-        modules = len({path.parent for path in files})
-        yield folder.resolve().name, f"{lines:,}", *medians, *_time_tflint(folder, modules)
+        for costs in _costs(folder, other_version):
+            yield folder.resolve().name, f"{lines:,}", *costs
+        yield folder.resolve().name, f"{lines:,}", *_tflint_costs(folder, len({path.parent for path in files}))
+
+
+def generated(folder: Path, scale: float, other_version: Path | None) -> Iterator[Sequence[str]]:
+    """Measures what environments and installed copies add to the same code."""
+    yield "Generated code", *_COSTS
+    lines = round(3000 * scale)
+    for count in (0, 1, 6, 50):
+        root = folder / f"environments-{count}"
+        inputs.with_environments(root, lines, environments=count)
+        for costs in _costs(root, other_version):
+            yield f"{lines:,} lines, environments: {count}", *costs
+    for count in (1, max(round(100 * scale), 2)):
+        root = folder / f"copies-{count}"
+        inputs.with_installed_copies(root, copies=count)
+        for costs in _costs(root, other_version):
+            yield f"Installed copies of {inputs.MODULE_LINES:,} lines: {count}", *costs
 
 
 def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
@@ -53,24 +66,34 @@ def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
         yield name, f"{size:,}", _cost(tenth), _cost(whole), f"{whole.cpu_seconds / tenth.cpu_seconds:.1f}x"
 
 
-def environments(folder: Path, scale: float) -> Iterator[Sequence[str]]:
-    yield "Environments", "`check`", "Against none"
-    costs = {}
-    for count in (0, 1, 5, 6, 50):
-        root = folder / str(count)
-        inputs.with_environments(root, lines=round(3000 * scale), environments=count)
-        costs[count] = run([*SPLAT_LS, "check", "--jobs", "1"], root, statuses=(1,))
-        yield str(count), _cost(costs[count]), f"{costs[count].cpu_seconds / costs[0].cpu_seconds:.1f}x"
+def _costs(folder: Path, other_version: Path | None) -> Iterator[Sequence[str]]:
+    """Yields the cells of each version. They take turns, so that a slow minute affects both."""
+    programs = versions(other_version)
+    runs: dict[str, list[Run]] = {name: [] for name in programs}
+    for _ in range(_RUNS):
+        for name, program in programs.items():
+            runs[name].append(run([*program, *_CHECK], folder, statuses=_CHECKED))
+    for name, program in programs.items():
+        seconds = median(each.cpu_seconds for each in runs[name])
+        megabytes = median(each.peak_megabytes for each in runs[name])
+        yield name, f"{seconds:.1f} s", f"{megabytes:.0f} MB", f"{_function_calls(program, folder) / 1e6:.1f} million"
 
 
-def _time_tflint(folder: Path, modules: int) -> tuple[str, str]:
-    """Returns the cells for tflint's CPU time and for the folders where it fails."""
+def _function_calls(program: Sequence[str], folder: Path) -> int:
+    """Counts the function calls of `check`. Unlike times, they hardly differ from run to run."""
+    *python, _, package = program
+    with tempfile.NamedTemporaryFile() as profile:
+        run([*python, "-m", "cProfile", "-o", profile.name, "-m", package, *_CHECK], folder, statuses=_CHECKED)
+        return int(pstats.Stats(profile.name).total_calls)  # type: ignore[attr-defined]
+
+
+def _tflint_costs(folder: Path, modules: int) -> Sequence[str]:
     # The repository's own settings may need plugins that aren't installed.
     tflint = run(["tflint", "--recursive", f"--config={os.devnull}"], folder, statuses=(0, 1, 2))
     failed = tflint.output.count("Failed to run in ")
     is_comparable = failed <= _MAX_FAILED_SHARE * modules
     time = f"{tflint.cpu_seconds:.1f} s" if is_comparable else "Not comparable"
-    return time, f"{failed} of {modules}"
+    return f"tflint, which fails in {failed} of {modules} folders", time, "", ""
 
 
 def _cost(check: Run) -> str:

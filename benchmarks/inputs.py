@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
@@ -36,8 +37,22 @@ def with_environments(folder: Path, lines: int, environments: int) -> None:
         ]
         for stage in stages:
             values.append(f'subnets_{stage} = {{ a = {{ cidr = "10.{number}.0.0/24" }} }}')
-            values.append(f'disks_{stage} = [{{ device = "sdb", size = {number + 8} }}]')
+            values.append(f"disks_{stage} = [{_disk(number)}]")
         (folder / f"e{number}.tfvars").write_text("\n".join(values) + "\n", "utf-8")
+
+
+def with_installed_copies(folder: Path, copies: int) -> None:
+    """Calls a remote module several times. As after `init`, each call has a copy of its own."""
+    source = "example.com/team/stage/aws"
+    calls = []
+    manifest = []
+    for number in range(copies):
+        installed = f".terraform/modules/m{number}/stage"
+        one_file(folder / installed, MODULE_LINES)
+        calls.append(f'module "m{number}" {{\n  source = "{source}"\n  disks_stage_0 = [{_disk(number)}]\n}}\n')
+        manifest.append({"Key": f"m{number}", "Source": source, "Dir": installed})
+    (folder / "main.tf").write_text("".join(calls), "utf-8")
+    (folder / ".terraform/modules/modules.json").write_text(json.dumps({"Modules": manifest}), "utf-8")
 
 
 def findings_with_readers(folder: Path, findings: int) -> None:
@@ -53,6 +68,10 @@ def chain_of_locals(folder: Path, length: int) -> None:
     variable = 'variable "hosts" {\n  type = list(object({ name = string }))\n}\n'
     chain = "".join(f"  l{number + 1} = local.l{number}\n" for number in range(length))
     _write(folder, f"{variable}locals {{\n  l0 = var.hosts\n{chain}  names = local.l{length}[*].nmae\n}}\n")
+
+
+def _disk(number: int) -> str:
+    return f'{{ device = "sdb", size = {number + 8} }}'
 
 
 def _write(folder: Path, text: str) -> None:

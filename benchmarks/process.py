@@ -36,6 +36,15 @@ def run(command: Sequence[str], folder: Path, statuses: Container[int] = (0,)) -
     return Run(process.returncode, output, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
+def versions(other_version: Path | None) -> dict[str, Sequence[str]]:
+    """Returns the command of each splat-ls to measure, by name. The other one is in a virtual environment."""
+    if other_version is None:
+        return {"splat-ls": SPLAT_LS}
+    python = other_version.resolve().with_name("python")
+    other = ("env", "-u", "PYTHONPATH", str(python), "-m", "splat_ls")  # See `install`.
+    return {"splat-ls": SPLAT_LS, run([*other, "--version"], python.parent).output.strip(): other}
+
+
 def install(folder: Path) -> None:
     """Installs the package for the programs started from here. In a checkout, they'd build their parse tables."""
     pip = [sys.executable, "-m", "pip", "install", "--no-deps", "--no-build-isolation"]

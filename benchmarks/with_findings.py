@@ -9,7 +9,7 @@ from statistics import median
 
 from benchmarks import inputs
 from benchmarks.client import Client
-from benchmarks.process import SPLAT_LS
+from benchmarks.process import versions
 
 _REPEATS = 5
 _COUNT = "count = 2"
@@ -24,9 +24,7 @@ output "keyed_NN" { value = terraform_data.keyed_NN[*].id }
 
 def waits(folder: Path, scale: float, other_version: Path | None) -> Iterator[Sequence[str]]:
     """Yields a table of medians, header first."""
-    programs: dict[str, Sequence[str]] = {"CPU time": SPLAT_LS}
-    if other_version:
-        programs["Other version"] = ["env", "-u", "PYTHONPATH", str(other_version.absolute())]  # See `install`.
+    programs = versions(other_version)
     yield "With findings", *programs
     for measure in (_keystroke, _changed_block, _hover):
         results = [
