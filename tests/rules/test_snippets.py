@@ -2,6 +2,7 @@
 
 Each paragraph in `cases/*.hcl` is a module of its own, together with `cases/declarations.tf`. The lines that start with
 `#>` show the findings in the line above, and there are no others. `#- path` starts a file that isn't checked.
+A line `### …` names a paragraph, and those after it that have no title of their own.
 
 With SPLAT_LS_UPDATE=1, the `#>` lines are written instead. Read their diff.
 """
@@ -23,10 +24,13 @@ def paragraphs(path):
 
 def cases():
     for path in sorted(FOLDER.glob("*.hcl")):
-        line = 1
+        title = None
         for number, case in enumerate(paragraphs(path)):
-            yield pytest.param(path, number, id=f"{path.name}:{line}")
-            line += case.count("\n") + 2
+            if case.startswith("### "):
+                title, first = case.removeprefix("### ").partition("\n")[0], number
+            assert title, f"{path.name} must start with a title"
+            variant = f" ({number - first + 1})" if number > first else ""
+            yield pytest.param(path, number, id=f"{path.stem}: {title}{variant}")
 
 
 def annotated(case):
