@@ -33,10 +33,12 @@ class IgnoredAttribute(Rule):
           queue  = { name = "mail", encryptd = true }
         }
 
-    Correct the name, or remove the attribute. A corrected name changes what's deployed, so `fix` leaves it to you.
+    Correct the name, or remove the attribute. A corrected name changes what's deployed.
 
     Only keys that are written in the argument are reported, unless their value is null. A local may have other
     readers, so its keys are only reported if they're one typo away from an attribute that isn't set.
+
+    `fix` changes nothing, even with `--unsafe`.
     """
 
     code = "ignored-attribute"
