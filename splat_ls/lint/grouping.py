@@ -1,4 +1,7 @@
-"""Makes one finding of the uses of each cause in a file. It comes last, after the rules that are off."""
+"""Makes one finding of the uses of each cause in a file. It comes last, after the rules that are off.
+
+If one edit repairs the cause, it's validated once, for the use that's shown. Otherwise, the uses' fixes are joined.
+"""
 
 from __future__ import annotations
 

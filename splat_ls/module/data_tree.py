@@ -1,4 +1,11 @@
-"""The trees of files that are only read for their declarations: JSON, tfvars, and files that can't be opened."""
+"""The trees of files that are only read for their declarations: JSON, tfvars, and files that can't be opened.
+
+One that can't be read has an error instead of sections. What it may have said is unknown:
+
+    a configuration file    its declarations, the attributes of providers, and all of the module in its callers
+    an override file        every declaration of the module
+    a tfvars file           the value of each variable that no later file sets
+"""
 
 from __future__ import annotations
 

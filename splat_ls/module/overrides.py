@@ -1,5 +1,6 @@
 """Finds the arguments that override files replace. The engines never evaluate them.
 
+If `override.tofu` changes a declaration, that's unknown in `.tf` files, because Terraform doesn't read it.
 Source: Terraform's manual, "Override Files".
 """
 

@@ -1,6 +1,7 @@
 """Shares results between module calls with equal arguments.
 
 Otherwise, ten modules that each call the next three times would be evaluated along 20,000 paths.
+A result is kept until a declaration that it refers to is edited.
 """
 
 from __future__ import annotations
