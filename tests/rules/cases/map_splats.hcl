@@ -189,3 +189,38 @@ resource "other_thing" "this" {
     content { name = upper(site.value.name) }
   }
 }
+
+### A map of objects stays a map in `merge` with an untyped argument
+variable "extra" { default = {} }
+locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…a" }, b = { cidr = "b" } }, var.extra)` is an object, not a list
+#> unsafe: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
+#> update: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
+#> update: Use `{ for k, o in …a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : k => o.cidr }` (keeps the keys)
+
+locals { a = merge(merge(terraform_data.site, var.any), var.any)[*].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…terraform_data.site, var.any), var.any)` is an object, not a list
+#> unsafe: Use `values(merge(merge(terraform_data.site, var.any), var.any))[*].id`
+#> update: Use `[for o in merge(merge(terraform_data.site, var.any), var.any) : o.id]`
+#> update: Use `{ for k, o in merge(merge(terraform_data.site, var.any), var.any) : k => o.id }` (keeps the keys)
+
+locals { a = merge([for name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...)[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…net : "${name}-${key}" => subnet }]...)` is an object, not a list
+#> unsafe: Use `values(…name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...))[*].cidr`
+#> update: Use `[for o in …, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...) : o.cidr]`
+#> update: Use `{ for k, o in …y, subnet in net : "${name}-${key}" => subnet }]...) : k => o.cidr }` (keeps the keys)
+
+### An object with an object in it isn't a map
+locals { a = merge({ timeouts = { create = "1m" } }, var.any)[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…create = "1m" } }, var.any)` is a single value
+#> unsafe: Use `[merge({ timeouts = { create = "1m" } }, var.any).name]`
+
+locals { a = merge({ for key, value in var.any : key => value }, { name = "a" })[*].port }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…any : key => value }, { name = "a" })` is a single value
+#> unsafe: Use `[merge({ for key, value in var.any : key => value }, { name = "a" }).port]`
+
+### A `map(any)` that's null in tfvars may be one object elsewhere
+variable "backup" { type = map(any) }
+locals { a = var.backup[*].name }
+#- terraform.tfvars
+backup = null
