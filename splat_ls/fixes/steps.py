@@ -70,7 +70,8 @@ def _with_value(site: ErrorSite) -> Fix | None:
         return replace_node(context, element + steps(1))  # `disk.val`
     for at, step in enumerate(node.steps):
         if step_name(step) == "value":
-            return replace_node(context, element + steps(0, at) + steps(at + 1))  # `disk.size.value`
+            moved = replace_node(context, element + steps(0, at) + steps(at + 1))  # `disk.limits.value.size`
+            return guess(moved, "if it's misplaced") if step is node.steps[-1] else moved  # A tag has a `value` too.
     fix = replace_node(context, element + steps(0))
     if get_close_matches(site.name, ["value"]):
         return guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
@@ -86,10 +87,7 @@ def _holds_attribute(splat: Splat, name: str) -> bool:
         case Provenance(node=Traversal(steps=(*_, last)) | For(body=Traversal(steps=(*_, last)))):
             if read := step_name(last):
                 return read.endswith(name)  # `subnets = aws_subnet.private[*].id`
-    if splat.source_text.endswith(f"{name}s"):
-        return True
-    # Strings in `var.subnets` are most likely IDs, but not those in `var.subnet_names`.
-    return name == "id" and not splat.source_text.endswith(("arns", "cidrs", "names"))
+    return splat.source_text.endswith(f"{name}s")
 
 
 def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:

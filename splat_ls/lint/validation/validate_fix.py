@@ -234,7 +234,7 @@ class _Validator:
 
 def _is_about_keys(context: Context) -> bool:
     """In `for_each = toset(values(x)[*].port)`, numbers as keys are a second mistake."""
-    return context.is_for_each and context.value().type.kind is Kind.SET
+    return context.is_for_each and context.value().type.kind is Kind.SET and not context.value().each.is_sequence
 
 
 def _is_advice(fix: Fix) -> bool:

@@ -168,7 +168,6 @@ locals {
 #>    ^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
   c = var.zones[*].id
 #>    ^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
-#> manual: Use `var.zones`
   d = var.zones[*].length
 #>    ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `length`
 }

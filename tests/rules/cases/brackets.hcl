@@ -143,3 +143,8 @@ resource "other_thing" "this" {
 #> manual: Use `[for o in user.value : upper(o)]` for the whole call
   }
 }
+
+### Without its brackets, `for_each` would still get lists
+resource "terraform_data" "this" { for_each = toset([var.teams[*].users]) }
+#>                                                  ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `flatten(var.teams[*].users)`

@@ -8,7 +8,6 @@ locals { a = [null][*].id }
 
 locals { a = ["a"][*].id }
 #>           ^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`
-#> manual: Use `["a"]`
 
 locals { a = [[]][*][0] }
 #>           ^^^^^^^^^^ error type-mismatch: Each element is empty

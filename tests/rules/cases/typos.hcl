@@ -105,7 +105,7 @@ resource "terraform_data" "this" {
   for_each = var.any
   input    = [each.size.value, each.size]
 #>            ^^^^^^^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
-#> manual: Use `each.value.size`
+#> guess: Use `each.value.size` (if it's misplaced)
 #>                             ^^^^^^^^^ error unknown-attribute: `each` only has `key` and `value`
 #> unsafe: Use `each.value.size`
 }
