@@ -23,7 +23,7 @@ from splat_ls.splat.site import Role, SplatSite, splat_sites
 from splat_ls.splat.to_for import map_in_values, to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
-from splat_ls.syntax.nodes import Call, For, IndexStep, Node, Traversal, Tuple, unwrap
+from splat_ls.syntax.nodes import Call, Expression, For, IndexStep, Node, Traversal, Tuple, unwrap
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import SCALARS, Kind
@@ -45,7 +45,8 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
     found = splats(context)
     if not found:
         return None
-    loop = to_for(found[0].site.traversal, context.source_text, context.scope, naming=naming)
+    keeps_values = _needless_values(found[0]) is None
+    loop = to_for(found[0].site.traversal, context.source_text, context.scope, naming, keeps_values=keeps_values)
     for splat in found:
         if splat.role is Role.SINGLE:
             continue
@@ -53,9 +54,7 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
             return _refuse_map(splat, loop)
         if _may_wrap_one_value(splat):
             return Refusal(f"`{splat.source_text}` may not be a list, and only a splat makes it one")
-    map_ = map_in_values(found[0].site)
-    may_be_list = map_ is not None and not context.value(map_).is_map  # `values` fails for a list, but a `for` doesn't.
-    if context.enclosing_try and (may_be_list or _only_splat_fails(context, context.node)):
+    if context.enclosing_try and _only_splat_fails(context, context.node):
         return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
 
     is_assumed = any(splat.role is Role.UNKNOWN and not splat.source_value.is_null for splat in found)
@@ -146,6 +145,16 @@ def _may_wrap_one_value(splat: Splat) -> bool:
     return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
 
 
+def _needless_values(splat: Splat) -> Expression | None:
+    """Returns the `x` of `values(x)[*]`, if a `for` can do without the call."""
+    context = splat.context
+    map_ = map_in_values(splat.site)
+    if map_ is None or not keeps_comments(splat.source_code, context.placed.text_of(map_)):
+        return None
+    may_be_list = not context.value(map_).is_map  # `values` fails for a list, but a `for` doesn't.
+    return None if may_be_list and context.enclosing_try else map_
+
+
 def _outer_for(splat: Splat, naming: Naming) -> str | None:
     """Writes only the first splat of a traversal as a `for`, in a form whose type no code can tell from the splat's."""
     context = splat.context
@@ -156,7 +165,7 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     if splat.role is Role.SINGLE:
         return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
 
-    map_ = map_in_values(splat.site)
+    map_ = _needless_values(splat)
     collection = context.placed.text_of(map_) if map_ else splat.source_code
     loop = f"[for {name} in {collection} : {body}]"
     if _stays_tuple(splat):

@@ -73,6 +73,8 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("values(var.any).$0*.name", "[for o in var.any : o.name]"),
         ("try(values(var.map)[$0*].name, [])", "try([for o in var.map : o.name], [])"),
         ('values(var.map)[$0*].name == tolist(["a"])', 'tolist([for o in var.map : o.name]) == tolist(["a"])'),
+        ("try(values(var.any)[$0*].name, [])", "try([for o in values(var.any) : o.name], [])"),
+        ("values(var.map /* all */)[$0*].name", "[for o in values(var.map /* all */) : o.name]"),
         ("values(var.on ? var.map : {})[$0*].name", "[for o in values(var.on ? var.map : {}) : o.name]"),
         ('try([f$0or h in var.list : h.name], ["none"])', 'try(var.list[*].name, ["none"])'),
         ('try([f$0or h in var.map : h.name], ["none"])', 'try(values(var.map)[*].name, ["none"])'),
@@ -156,7 +158,6 @@ def test_converted(expression: str, expected: str) -> None:
     ("expression", "reason"),
     [
         (f'{LOOP} == ["a"]', "`==`"),
-        ("try(values(var.any)[$0*].name, [])", "`try`"),
         (f'contains([["a"]], {LOOP})', "`contains`"),
         (f"concat({LOOP}, var.list[*].port)", "`concat`"),
         (f"var.on ? {LOOP} : var.one.zones", "the conditional"),
