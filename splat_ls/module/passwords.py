@@ -12,10 +12,7 @@ from splat_ls.module.resolve import Resolver
 from splat_ls.value.scope import Scope
 from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_value, unknown_value
 
-_SECRET_NAME: Final = re.compile(
-    r"(?i:pass(word|wd|phrase)|secret|token|credential|(api|access|private)[-_]?key)s?(?![a-z])"
-)
-"""It matches in `db_password`, `SECRET_KEY` and `apiKeys`, but not in `tokenizer`."""
+_SECRET_NAME: Final = re.compile(r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private)[-_]?key")
 
 
 def has_password(module: Resolver, variable: str) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from splat_ls.diagnose.error_site import ErrorSite
 from splat_ls.diagnose.messages import describe
@@ -48,10 +49,11 @@ class Mistake:
 
 def find_mistake(context: Context) -> Mistake | None:
     """Returns the first mistake in a node, in the first environment or in one where it fails."""
-    suspects = [first_environment(context)]
-    if len(context.module.environments) > 1 and isinstance(context.node, Expression):
-        suspects += Plans(context).failing
-    return next(filter(None, map(_first_mistake, suspects)), None)
+    environments = context.module.environments
+    failing = Plans(context).failing if len(environments) > 1 and isinstance(context.node, Expression) else []
+    is_only_in_some = 0 < len(failing) < len(environments)
+    suspects = [first_environment(context), *failing]
+    return next(filter(None, (_first_mistake(suspect, has_advice=not is_only_in_some) for suspect in suspects)), None)
 
 
 def find_for_each_mistake(for_each: Context) -> Mistake | None:
@@ -82,7 +84,9 @@ def failures_in(context: Context) -> list[ErrorSite]:
     return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
 
 
-def _first_mistake(context: Context) -> Mistake | None:
+def _first_mistake(context: Context, *, has_advice: bool) -> Mistake | None:
+    """Returns the first mistake in one environment. Advice for that one may break another."""
+    from_finding = partial(_from_finding, has_advice=has_advice)
     sites = failures_in(context)
     for finding in _findings(context):
         subject = context.attribute.expression_at(finding.span)
@@ -91,13 +95,13 @@ def _first_mistake(context: Context) -> Mistake | None:
         site = next((site for site in sites if site.context.node is subject.node), None)
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
-            return _from_finding(subject, finding, fails=_makes_fail(site, context))
+            return from_finding(subject, finding, fails=_makes_fail(site, context))
         if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
             return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
-            return _from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
+            return from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
         if is_serious and any(site.context.node is subject.node for site in failures_in(context.by_default)):
-            return _from_finding(subject, finding, fails=False)  # "With the default of `var.hosts`, …"
+            return from_finding(subject, finding, fails=False)  # "With the default of `var.hosts`, …"
 
     for site in sites:
         if _makes_fail(site, context):
@@ -131,7 +135,7 @@ def _makes_fail(site: ErrorSite, context: Context) -> bool:
     return not any(isinstance(parent, Conditional) or parent is failing.enclosing_try for parent in between)
 
 
-def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake:
+def _from_finding(subject: Context, finding: Finding, *, fails: bool, has_advice: bool = True) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
     finding = _with_repair(subject.attribute, finding)
     sentence = str(replace(finding.parts, files=tuple(map(code_span, finding.parts.files))))  # A name isn't Markdown.
@@ -141,7 +145,7 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool) -> Mistake
     if fails:
         sentence = f"Fails: {as_clause(sentence)}"
 
-    repair = _as_for(subject, finding.fixes[0]) if finding.fixes else None
+    repair = _as_for(subject, finding.fixes[0]) if finding.fixes and has_advice else None
     if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
         loop = to_for(subject.node, subject.source_text, subject.scope)

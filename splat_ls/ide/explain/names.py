@@ -78,7 +78,7 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     is_key = step_name(reference.steps[0]) == "key"
     is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
-    if is_instance and (is_key or is_set) and (keys := instance_keys(for_each)):
+    if is_instance and (is_key or is_set) and not ends_up_secret(context) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
     may_be_set = Kind.SET in for_each.value().type.kinds  # `on ? toset(…) : []`
     if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):

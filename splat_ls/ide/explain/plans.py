@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple, TypeAlias
@@ -11,7 +11,7 @@ from splat_ls.diagnose.value_source import tfvars_files
 from splat_ls.evaluate.evaluate import evaluate, new_state
 from splat_ls.evaluate.loops import body_scope
 from splat_ls.ide.explain.value_table import Cell, Listing, Words
-from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys, instances_read
+from splat_ls.module.known_instances import InstanceKeys, instances_read
 from splat_ls.module.module import Module
 from splat_ls.module.variables import is_secret
 from splat_ls.semantic.context import AttributeContext, Context
@@ -84,6 +84,8 @@ class Plans:
 
     def without_placeholders(self) -> Plans:
         """Returns the plans without the empty defaults that would decide the result, since callers replace those."""
+        if "" not in self._environments:
+            return self  # Nobody calls a module with environments, so its defaults are what's deployed.
         placeholders = set()
         if all(map(_suggests_no_elements, self.values)):  # `join(",", var.disks[*].name)` with `default = []`
             placeholders |= self._defaults(_has_empty_collection)
@@ -98,12 +100,14 @@ class Plans:
         for_any_caller = str(view(common_value(self.context)))
         if all(cell is None or str(cell) == for_any_caller for cell in map(view, self.values)):
             return None
+        if _reads_loop_variable(self.context) and None in map(view, self.values):
+            return None  # It's only known where the loop has one element, which its `if` may well drop.
         listings = [_listing(name, sample, view) for name, sample in self._samples.items()]
         if all(map(_is_uniform, listings)):
             listings = [_without_keys(listing) for listing in listings]
 
         files = [tfvars_files(module, self._variables) for module in self._environments.values()]
-        merged = _merged(listings, _short_names(list(self._environments)))
+        merged = _merged(listings, files, _short_names(list(self._environments)))
         skipped = len(self._environments) - len(listings)
         label = "Value" if len(merged) > 1 or skipped else self._label(files)
         all_files = dict.fromkeys(file for own_files in files for file in own_files)
@@ -140,8 +144,7 @@ class Plans:
 
     def _defaults(self, matches: Callable[[Value], bool]) -> set[str]:
         """Returns the node's variables that no tfvars file sets, and whose default matches."""
-        modules = self._environments.values()
-        unset = [variable for variable in self._variables if not any(tfvars_files(own, {variable}) for own in modules)]
+        unset = [variable for variable in self._variables if not tfvars_files(self.context.module, {variable})]
         return {variable for variable in unset if matches(self.context.module.by_default.value(variable))}
 
 
@@ -180,6 +183,10 @@ def _in_module(context: Context, module: Module) -> Context:
 def _with_loops(context: Context) -> Node:
     """Returns the outermost loop whose variables a node can use, or else the node."""
     return next(iter(context.enclosing_loops), context.node)
+
+
+def _reads_loop_variable(context: Context) -> bool:
+    return any(mentions(context.node, name) for loop in context.enclosing_loops for name in loop.names)
 
 
 def _sample(planned: Context, budget: int) -> _Sample:
@@ -224,19 +231,24 @@ def _why_not_shown(value: Value) -> Words:
 
 def _is_uniform(listing: Listing) -> bool:
     """Returns whether all instances have the same value."""
-    is_complete = len(listing.cells) == listing.instance_count < MAX_LISTED
-    return is_complete and len(set(map(str, listing.cells.values()))) == 1
+    return listing.is_complete and len(set(map(str, listing.cells.values()))) == 1
 
 
 def _without_keys(listing: Listing) -> Listing:
     return Listing(listing.environments, {(): next(iter(listing.cells.values()))})
 
 
-def _merged(listings: Iterable[Listing], names: Mapping[str, str]) -> tuple[Listing, ...]:
-    """Joins the environments with equal values, under their short names. If that's all of them, they need none."""
+def _merged(
+    listings: Sequence[Listing], files: Sequence[tuple[str, ...]], names: Mapping[str, str]
+) -> tuple[Listing, ...]:
+    """Joins the environments with equal values, under their short names. If that's all of them, they need none.
+
+    The instances that weren't evaluated are only equal if the same `files` set the variables.
+    """
     groups: dict[object, list[Listing]] = {}
-    for listing in listings:
-        content = listing.instance_count, *listing.cells, *map(str, listing.cells.values())
+    for listing, own_files in zip(listings, files, strict=False):
+        rest = None if listing.is_complete else own_files
+        content = listing.instance_count, *listing.cells, *map(str, listing.cells.values()), rest
         groups.setdefault(content, []).append(listing)
     merged = []
     for group in groups.values():

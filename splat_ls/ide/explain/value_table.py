@@ -40,6 +40,10 @@ class Listing:
     instance_count: int = 1
     """It includes the instances that weren't evaluated."""
 
+    @property
+    def is_complete(self) -> bool:
+        return len(self.cells) == self.instance_count < MAX_LISTED
+
 
 def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height: int) -> list[str]:
     """Returns a line for each environment and instance that fits. `skipped` environments weren't evaluated."""
@@ -53,7 +57,7 @@ def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height
     cells: list[Cell] = []
     notes: list[str] = []
     for listing, line_count in zip(listings, _line_counts(listings, height - len(footer)), strict=True):
-        shown = _most_varied(listing.cells, line_count)
+        shown = _most_varied(listing.cells, line_count, listings)
         blanks = [""] * (line_count - 1)
         names += [_names(listing.environments), *blanks]
         keys += map(_keys_code, shown)
@@ -74,11 +78,15 @@ def _line_counts(listings: Sequence[Listing], height: int) -> list[int]:
     return [counts[number] for number in range(len(listings))]
 
 
-def _most_varied(cells: Mapping[InstanceKeys, Cell], count: int) -> list[InstanceKeys]:
-    """Chooses some instances, in their order. Those that repeat an earlier value are left out first."""
+def _most_varied(cells: Mapping[InstanceKeys, Cell], count: int, listings: Sequence[Listing]) -> list[InstanceKeys]:
+    """Chooses some instances, in their order. Those that differ between environments are kept, repeated values not."""
+
+    def is_same_everywhere(instance: InstanceKeys) -> bool:
+        return len({str(listing.cells[instance]) for listing in listings if instance in listing.cells}) == 1
+
     first_with = {str(cell): instance for instance, cell in reversed(list(cells.items()))}
     firsts = set(first_with.values())
-    chosen = sorted(cells, key=lambda instance: instance not in firsts)[:count]
+    chosen = sorted(cells, key=lambda instance: (is_same_everywhere(instance), instance not in firsts))[:count]
     return [instance for instance in cells if instance in chosen]
 
 

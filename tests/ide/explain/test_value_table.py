@@ -51,6 +51,18 @@ def test_a_line_counts_the_names_that_have_no_room():
     assert lines[0] == "region-0, region-1, region-2 and 3 more = 0"
 
 
+def test_a_cut_keeps_the_instances_that_differ_between_environments():
+    tfvars = {f"envs/e{number}.tfvars": f"v = {{ a = 7, b = 8, c = 9, d = 6, e = {number} }}" for number in range(3)}
+    lines = table(tfvars, "for_each = var.v")
+    assert [line.split()[2] for line in lines if '["e"]' in line] == ["0", "1", "2"]
+
+
+def test_environments_are_not_joined_if_some_instances_were_not_evaluated():
+    tfvars = {f"envs/e{number}.tfvars": f"v = {number}" for number in range(2)}
+    lines = table(tfvars, 'for_each = { for i in range(150) : format("%03d", i) => i < 149 ? i : var.v }')
+    assert [line[:2] for line in lines if line[0] != " "] == ["e0", "e1"]
+
+
 def test_environments_share_the_lines():
     tfvars = {f"envs/e{number}.tfvars": f"v = {{ a = {number}, b = 8, c = 9 }}" for number in range(6)}
     lines = table(tfvars, "for_each = var.v")
