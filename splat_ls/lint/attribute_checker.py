@@ -49,6 +49,8 @@ class Wanted:
     within: Span | None = None
     """Leaves out the findings that don't touch it, and so saves validating their fixes."""
     depth: Depth = Depth.FULL
+    has_environments: bool = True
+    """Without them, a module is as its callers see it."""
 
 
 EVERYTHING: Final = Wanted()
@@ -87,7 +89,8 @@ def check_guarded(
                 return advised_findings(attribute, rules, settings)
             return check_attribute(attribute, rules, settings, wanted)
 
-        findings = in_each_environment(AttributeContext.of(module, placed), check, rules, wanted.depth)
+        whole = AttributeContext.of(module, placed)
+        findings = in_each_environment(whole, check, rules, wanted.depth) if wanted.has_environments else check(whole)
         if is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)

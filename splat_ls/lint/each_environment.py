@@ -67,7 +67,7 @@ def _merged(
     alike = [name for name, version in versions.items() if replace(version.parts, files=(), defaults=()) == reason]
     names_environment = any(not versions.keys().isdisjoint(version.parts.files) for version in versions.values())
     if working or names_environment:
-        finding = replace(finding, parts=replace(finding.parts, files=tuple(alike)))
+        finding = replace(finding, parts=replace(finding.parts, files=tuple(alike)).also_with(versions))
 
     menus = [version.menu for version in versions.values()]
     menus += [_fixes_in(attribute, versions[alike[0]], rules, depth) for attribute in working]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 
 from splat_ls.diagnose.phrases import as_clause, as_code
 
@@ -17,6 +18,8 @@ class Message:
     """What `try` or `can` makes of the failure."""
     files: tuple[str, ...] = ()
     """The tfvars files that it fails with."""
+    other_files: tuple[str, ...] = ()
+    """Those that it fails with for another reason, or at another use."""
     defaults: tuple[str, ...] = ()
     """The variables whose defaults it fails with. They're only named if there are no files, and no condition."""
     needs_arguments: bool = False
@@ -31,7 +34,15 @@ class Message:
             sentence += f" {self.condition}"
             if self.reason:
                 sentence += f": {as_clause(self.reason)}"
-        return f"{sentence} ({self.catch})" if self.catch else sentence
+        remarks = [self.catch] if self.catch else []
+        if self.other_files:
+            remarks.append(f"it also fails with {_listed(self.other_files)}")
+        return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
+
+    def also_with(self, files: Iterable[str]) -> Message:
+        """Adds the files that it doesn't name yet. If it names none, it holds for all."""
+        others = {*self.other_files, *files}.difference(self.files)
+        return replace(self, other_files=tuple(sorted(others))) if self.files else self
 
     @property
     def depends_on_values(self) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from typing import Final
 
 from splat_ls.diagnose.shared_cause import SharedCause
 from splat_ls.lint.attribute_checker import WITHOUT_FIXES, check_guarded, is_trivial
@@ -14,6 +15,8 @@ from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span
+
+_AS_CALLED: Final = replace(WITHOUT_FIXES, has_environments=False)
 
 
 def uses_in(
@@ -27,6 +30,10 @@ def uses_in(
     def find(attribute: AttributeContext) -> list[Finding]:
         # The check of the file itself reports an attribute that can't be checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
+        if "" not in attribute.module.environments:  # An `example.tfvars` mustn't bring back what's hidden at calls.
+            as_called, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
+            spans = {finding.span for finding in findings}
+            findings += [finding for finding in as_called if finding.span not in spans]
         uses = [replace(finding, cause=finding.cause or finding.as_cause) for finding in findings]
         return [use.shifted(-attribute.placed.start) for use in uses if use.cause]  # A local can move in its block.
 

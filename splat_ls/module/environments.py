@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
@@ -18,6 +19,8 @@ MAX_ENVIRONMENTS: Final = 50
 
 ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed."""
+
+_ASSIGNED_NAME: Final = re.compile(r"(?m)^([\w-]+) *=")
 
 Values: TypeAlias = Mapping[str, Declaration]
 """By address, such as `tfvars.zones`."""
@@ -50,14 +53,15 @@ class Environments:
     def checked(self) -> Mapping[str, Values]:
         """The values of each environment, by its name.
 
-        Two files with no variable in common may be layers of one plan, like `common.tfvars` and `dev.tfvars`. So may a
-        file that can't be read. The variables that only the other layer sets are unknown.
+        Two files with no variable in common may be layers of one plan, like `common.tfvars` and `dev.tfvars`. The
+        variables that only the other layer sets are unknown.
         """
+        surely_set = {file: _surely_set(file, own) for file, own in self.files.items()}
         checked = {}
         for file, own in islice(self.files.items(), MAX_ENVIRONMENTS):
             unknown: dict[str, Declaration] = {}
             for other, values in self.files.items():
-                if is_unreadable(other.tree) or own.keys().isdisjoint(values):
+                if surely_set[other].isdisjoint(own):
                     unknown |= {address: unknown_tfvars_value(address, other.path) for address in values}
             checked[file.name] = unknown | dict(own)
         return checked
@@ -84,10 +88,17 @@ class Environments:
 def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str, Declaration]]:
     if is_unreadable(file.tree):
         yield from ((address, unknown_tfvars_value(address, file.path)) for address in settable)
-    for section in file.tree.sections:
-        for declaration in declarations(file.path, section):
-            if declaration.address in settable:
-                yield declaration.address, declaration
+    written = {given.address: given for section in file.tree.sections for given in declarations(file.path, section)}
+    if "backend" in file.name and not written.keys() <= settable:
+        return  # It's for `init`, even if the module has a variable `region` too.
+    yield from ((address, given) for address, given in written.items() if address in settable)
+
+
+def _surely_set(file: TfvarsFile, values: Values) -> AbstractSet[str]:
+    """Returns the addresses that a file sets. A half-typed `dev.tfvars` mustn't become a layer of `prod.tfvars`."""
+    if is_unreadable(file.tree):
+        return {tfvars_address(name) for name in _ASSIGNED_NAME.findall(file.tree.text)}
+    return values.keys()
 
 
 def _differences(one: Values, other: Values) -> frozenset[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator
+from itertools import chain
 
 from splat_ls.module.file_names import module_folder
 from splat_ls.server.notices import Notices
@@ -12,13 +13,13 @@ from splat_ls.workspace.workspace import Workspace
 
 
 def warn_of_missing_var_files(workspace: Workspace, modules: Iterable[str], notices: Notices) -> Iterator[None]:
-    """Looks for each name once, if one of the open `modules` lacks it. Yields between the folders that it searches."""
+    """Looks for each name once, first in one of the open `modules`. Yields between the folders that it searches."""
     for module in filter(os.path.isabs, modules):
         for name in workspace.settings(os.path.join(module, "")).var_files or ():
             topic = (name, "var-files")
-            if notices.is_settled(topic) or os.path.lexists(os.path.join(module, name)):
+            if notices.is_settled(topic):
                 continue
-            for other in _modules(workspace, module):
+            for other in chain([module], _modules(workspace, module)):
                 if other and os.path.lexists(os.path.join(other, name)):
                     break
                 yield

@@ -11,6 +11,9 @@ from splat_ls.module.file_names import TEST_FOLDER, is_module_file, is_tfvars, s
 _MAX_DEPTH: Final = 4
 """Enough for `envs/prod/eu/blue/app.tfvars`. Without a limit, a file in the home folder would start a long search."""
 
+_FIXTURES: Final = (TEST_FOLDER, "fixtures", "testdata")
+"""The folders whose values may be wrong on purpose. `envs/test` is a real environment."""
+
 
 def environment_files(module: str) -> list[str]:
     """Returns the tfvars files in and below a module's folder that a plan doesn't load by itself."""
@@ -34,8 +37,8 @@ def _tfvars_below(folder: str, depth: int) -> Iterator[str]:
     files, subfolders = _listing(folder)
     if any(map(is_module_file, files)):
         return
-    if os.path.basename(folder) == TEST_FOLDER:
-        return  # Fixtures may be wrong on purpose. `envs/test` is a real environment.
+    if os.path.basename(folder) in _FIXTURES:
+        return
     yield from filter(is_tfvars, files)
     if depth < _MAX_DEPTH:
         for subfolder in subfolders:

@@ -47,6 +47,8 @@ def messages(splat_ls, options=""):
         ({"envs/test/eu/terraform.tfvars": ALL, "envs/test/backend.tfvars": 'key = "a"'}, True),
         ({"envs/prod.tfvars.json": '{"subnets": [], "on": true, "disks": []}'}, True),
         ({"backend.tfvars": "other = {\nsubnets = 1\non = 1\ndisks = 1\n}"}, False),
+        ({"envs/dev/backend.tfvars": f'{ALL}bucket = "state"'}, False),
+        ({"test/fixtures/on.tfvars": ALL}, False),
         ({"other/terraform.tfvars": ALL, "other/main.tf": ""}, False),
         ({".old/prod.tfvars": ALL}, False),
         ({"tests/fixtures/on.tfvars": ALL}, False),
@@ -121,6 +123,39 @@ def test_a_call_fails_in_one_environment(splat_ls):
 def test_an_example_of_a_called_module_hides_nothing(splat_ls):
     splat_ls.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": SWITCH, "m/example.tfvars": ON})
     assert messages(splat_ls) == ["Without `on`, the module's `output.id` fails: `terraform_data.a` is empty"]
+
+
+def test_an_example_of_a_called_module_brings_nothing_back(splat_ls):
+    ignored = SWITCH.replace("[0].id }", "[0].id } # splat-ls: ignore[fails-by-default]")
+    splat_ls.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": ignored, "m/example.tfvars": ON})
+    assert messages(splat_ls) == []
+
+    splat_ls.write({"m/main.tf": SWITCH, ".splat-ls.toml": "var-files = []"})
+    splat_ls("check --baseline accepted.json m")
+    splat_ls.write({".splat-ls.toml": ""})
+    assert splat_ls("check --baseline accepted.json").status == 0
+
+
+def test_files_that_fail_for_another_reason_are_named_too(splat_ls):
+    module = SWITCH.replace("var.on ?", 'var.on && var.stage != "" ?')
+    splat_ls.write({"main.tf": module, "dev.tfvars": f"{OFF}stage = 1", "qa.tfvars": ON})
+    assert messages(splat_ls) == [
+        "With dev.tfvars, this fails because `var.on` is false (it also fails with qa.tfvars)"
+    ]
+
+
+def test_files_that_fail_at_another_use_are_named_too(splat_ls):
+    module = SWITCH.replace("= terraform_data.a[0].id", '= var.stage == 1 ? terraform_data.a[0].id : ""')
+    module += 'output "other" { value = var.stage == 2 ? terraform_data.a[0].id : "" }\n'
+    splat_ls.write({"main.tf": module, "dev.tfvars": f"{OFF}stage = 1", "qa.tfvars": f"{OFF}stage = 2"})
+    (message,) = messages(splat_ls)
+    assert message.startswith("With dev.tfvars,")
+    assert message.endswith("(it also fails with qa.tfvars)")
+
+
+def test_a_half_typed_file_is_no_layer_of_its_like(splat_ls):
+    splat_ls.write({"main.tf": SWITCH, "dev.tfvars": f"stage = 1\n{ON}x", "prod.tfvars": "stage = 2"})
+    assert messages(splat_ls) == ["With prod.tfvars, this fails because `var.on` is false"]
 
 
 def test_a_value_that_does_not_fit_its_type(splat_ls):

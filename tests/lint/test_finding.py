@@ -53,7 +53,7 @@ def findings(value, off=()):
         ("[for id in local.ids : id if var.host]", None),
         ("upper(var.host)", None),
         ("upper(var.hosts[*].name)", None),
-        ("upper(terraform_data.single)", None),
+        ("upper(terraform_data.single)", "`terraform_data.single` is declared"),
         ("upper(terraform_data.store.input)", None),
     ],
 )

@@ -107,7 +107,7 @@ def test_json_declares_the_same_things() -> None:
         "output.o": "tuple([any, bool, any])",
     }
     assert module.value("local.path").data == "a\\b"
-    assert locate(module, "var.v") == ("a.tf.json", Span(0, 0))
+    assert locate(module, "var.v") == ("a.tf.json", Span(JSON.index('"v"'), JSON.index(': { "type"')))
 
 
 def test_broken_json_declares_nothing() -> None:

@@ -25,10 +25,9 @@ output "id" { value = terraform_data.a[0].id }
 
 @pytest.fixture(params=["watched", "polled"])
 async def editor(request, tmp_path):
-    settings = {"var-files": ["env/prod.tfvars"]}
     if request.param == "watched":
-        return Editor(tmp_path, settings=settings)
-    return Editor(tmp_path, settings=settings, watches=False, poll_seconds=0.01)
+        return Editor(tmp_path)
+    return Editor(tmp_path, watches=False, poll_seconds=0.01)
 
 
 def change_on_disk(editor, files):
@@ -59,6 +58,7 @@ async def test_a_damaged_manifest_gets_one_warning(editor):
 
 
 async def test_a_var_file_is_added_and_changed(editor):
+    write(editor.root, {".splat-ls.toml": 'var-files = ["env/prod.tfvars"]'})
     file = editor.open("main.tf", SWITCH)
     await editor.until(lambda: file.checked)
     change_on_disk(editor, {"env/prod.tfvars": "on = false\n"})
@@ -87,7 +87,7 @@ async def test_a_mistake_in_a_caller_is_repaired(editor):
 
 def test_the_setting_var_files_applies_at_once_and_to_unsaved_text(tmp_path):
     write(tmp_path, {"env/prod.tfvars": "on = false\n"})
-    editor = Editor(tmp_path)
+    editor = Editor(tmp_path, settings={"var-files": []})
     file = editor.open("main.tf", SWITCH)
     assert file.codes == []
     editor.tell("workspace/didChangeConfiguration", {"settings": {"splat-ls": {"var-files": ["env/prod.tfvars"]}}})

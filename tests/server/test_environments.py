@@ -74,7 +74,7 @@ def test_the_finding_of_another_environment_does_not_flicker(tmp_path):
     editor = Editor(tmp_path)
     file = editor.open("main.tf", MODULE)
     assert editor.published == ["main.tf"]
-    for old, new in (("The ID", "Its ID"), ("a[0].id", "a[0].id # note"), ("? 1", "? (1)")):
+    for old, new in (("The ID", "Its ID"), ("a[0].id", "a[0].id # note"), ("? 1", "? (1)"), ('"id"', '"i"')):
         editor.published.clear()
         file.replace(old, new)
         assert editor.published == ["main.tf"]

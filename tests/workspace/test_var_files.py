@@ -28,7 +28,7 @@ VALUES = {
     [
         (["missing.tfvars"], "z.auto.tfvars"),
         (["main.tf"], "z.auto.tfvars"),
-        (["env/prod.tfvars"], "prod.tfvars"),
+        (["env/prod.tfvars"], "env/prod.tfvars"),
         (["prod.vars", "prod.json"], "prod.json"),
         (["prod.json", "prod.vars"], "prod.vars"),
         (["prod.json", "./terraform.tfvars"], "terraform.tfvars"),
