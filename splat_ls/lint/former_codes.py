@@ -28,6 +28,9 @@ _BY_WORLD: Final = {
 }
 """The code that all such findings had before they got that of their rule."""
 
+CODES_BEFORE_FIX: Final = {"wrong-instance-key": ("type-mismatch", "missing-splat")}
+"""The codes that the failure of `x[2].id` may have had while it was spelled `x.*.id[2]`. Only baselines use them."""
+
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
 _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
 """The functions whose argument used to get `type-mismatch` if it's a single object."""
