@@ -1,0 +1,2 @@
+env     = "prod"
+servers = 2

@@ -1,0 +1,8 @@
+variable "env" {
+  type = string
+}
+
+variable "servers" {
+  type    = number
+  default = 0
+}
