@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import os
-import pstats
-import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from statistics import median
@@ -81,10 +79,9 @@ def _costs(folder: Path, other_version: Path | None) -> Iterator[Sequence[str]]:
 
 def _function_calls(program: Sequence[str], folder: Path) -> int:
     """Counts the function calls of `check`. Unlike times, they hardly differ from run to run."""
-    *python, _, package = program
-    with tempfile.NamedTemporaryFile() as profile:
-        run([*python, "-m", "cProfile", "-o", profile.name, "-m", package, *_CHECK], folder, statuses=_CHECKED)
-        return int(pstats.Stats(profile.name).total_calls)  # type: ignore[attr-defined]
+    *python, _, _ = program  # Without `-m splat_ls`.
+    counted = run([*python, str(Path(__file__).with_name("count_calls.py")), *_CHECK], folder)
+    return int(counted.output.split()[-1])
 
 
 def _tflint_costs(folder: Path, modules: int) -> Sequence[str]:

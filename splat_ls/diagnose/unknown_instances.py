@@ -44,8 +44,8 @@ def _needing(argument: AttributeContext) -> UnknownInstances | None:
     if called is None or argument.by_default.reach is not Tristate.YES:
         return None
     call = CallStep(argument.placed.blocks[0])
-    without_argument = call.called_by(argument.module.by_default, unknown=argument.placed.attribute.name)
     for repetition in _unknown_repetitions(child, called, argument.child_variable):
+        without_argument = call.called_by(argument.module.by_default, unknown=argument.placed.attribute.name)
         remaining = repetition.evaluated_from(without_argument)
         if not _has_unknown_instances(remaining):
             is_passed = _may_be_computed(argument) and remaining.inference.value.computed is Tristate.NO
