@@ -61,10 +61,12 @@ class Manifests:
         self._warn = warn
         self._records: dict[str, Sequence[_Record]] = {}  # By the folder of the root module.
         self._damaged: set[str] = set()
+        self._installations: dict[str, Installation] = {}  # By folder. Each file of a module asks.
 
     def clear(self) -> None:
         self._records.clear()
         self._damaged.clear()
+        self._installations.clear()
 
     def is_damaged(self, folder: str) -> bool:
         """Returns whether a manifest that may list a folder's modules can't be read."""
@@ -73,6 +75,11 @@ class Manifests:
 
     def installation(self, folder: str) -> Installation:
         """Returns the modules that were installed for a folder: by `init` there, or in a caller above it."""
+        if folder not in self._installations:
+            self._installations[folder] = self._find(folder)
+        return self._installations[folder]
+
+    def _find(self, folder: str) -> Installation:
         root = folder
         while os.path.isabs(root):
             records = self._records_in(root)
