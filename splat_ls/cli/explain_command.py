@@ -142,6 +142,7 @@ def _result(plans: Plans, findings: Sequence[Finding]) -> Iterator[str]:
         yield from _labeled("Default:", _lines(enclosed("(", written, ")")))
     elif plans.failing and not is_reported:
         yield from _labeled("Default:", [_failure(plans.failing[0].by_default)])
+        yield from _labeled("From:", plans.files_in(plans.failing[0].module))
 
 
 def _lines(cell: Cell) -> list[str]:

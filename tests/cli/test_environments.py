@@ -270,3 +270,10 @@ def test_the_summary_says_once_that_a_var_file_may_help(splat_ls, files, options
     ran = splat_ls(f"check {options}")
     assert ran.status == 1
     assert ran.out.count("--var-file") == ran.out.splitlines()[-1].count("--var-file") == int(has_hint)
+
+
+def test_explain_names_the_file_with_which_there_is_no_value(splat_ls):
+    ignored = SWITCH.replace("false", "true").replace("[0].id }", "[0].id } # splat-ls: ignore")
+    splat_ls.write({**STAGES, "main.tf": ignored})
+    printed = splat_ls("explain terraform_data.a[0].id").out
+    assert "From:     envs/dev.tfvars\n" in printed

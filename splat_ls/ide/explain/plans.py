@@ -82,6 +82,10 @@ class Plans:
         names = [name for name, sample in self._samples.items() if any(value.error for value in sample.values.values())]
         return [_in_module(self.context, self._environments[name]) for name in names]
 
+    def files_in(self, environment: Module) -> tuple[str, ...]:
+        """Returns the tfvars files that set the node's variables."""
+        return tfvars_files(environment, self._variables)
+
     def without_placeholders(self) -> Plans:
         """Returns the plans without the empty defaults that would decide the result, since callers replace those."""
         if "" not in self._environments:
@@ -106,7 +110,7 @@ class Plans:
         if all(map(_is_uniform, listings)):
             listings = [_without_keys(listing) for listing in listings]
 
-        files = [tfvars_files(module, self._variables) for module in self._environments.values()]
+        files = [self.files_in(module) for module in self._environments.values()]
         merged = _merged(listings, files, _short_names(list(self._environments)))
         skipped = len(self._environments) - len(listings)
         label = "Value" if len(merged) > 1 or skipped else self._label(files)
