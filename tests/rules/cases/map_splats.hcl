@@ -219,6 +219,14 @@ locals { a = merge({ for key, value in var.any : key => value }, { name = "a" })
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…any : key => value }, { name = "a" })` is a single value
 #> unsafe: Use `[merge({ for key, value in var.any : key => value }, { name = "a" }).port]`
 
+locals { a = merge(var.any, { tags = var.tags })[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(var.any, { tags = var.tags })` is a single value
+#> unsafe: Use `[merge(var.any, { tags = var.tags }).name]`
+
+locals { a = merge({ for key, value in var.any : key => value if value != null }, { zones = ["a"] })[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…if value != null }, { zones = ["a"] })` is a single value
+#> unsafe: Use `[merge({ for key, value in var.any : key => value if value != null }, { zones = ["a"] }).name]`
+
 ### A `map(any)` that's null in tfvars may be one object elsewhere
 variable "backup" { type = map(any) }
 locals { a = var.backup[*].name }
