@@ -144,3 +144,18 @@ locals {
   a   = local.ids["n0"]
 #>      ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 }
+
+### A map that's passed on may lack an attribute of the next variable
+module "child" {
+  source = "./child"
+  disk   = { sise = "10" }
+#>         ^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `module.inner` fail: `var.disk` lacks `size`
+}
+#- child/main.tf
+variable "disk" { type = map(string) }
+module "inner" {
+  source = "./inner"
+  disk   = var.disk
+}
+#- child/inner/main.tf
+variable "disk" { type = object({ size = number }) }
