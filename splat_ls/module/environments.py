@@ -20,6 +20,7 @@ MAX_ENVIRONMENTS: Final = 50
 ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed."""
 
+_BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
 _ASSIGNED_NAME: Final = re.compile(r"(?m)^([\w-]+) *=")
 
 Values: TypeAlias = Mapping[str, Declaration]
@@ -89,7 +90,7 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
     if is_unreadable(file.tree):
         yield from ((address, unknown_tfvars_value(address, file.path)) for address in settable)
     written = {given.address: given for section in file.tree.sections for given in declarations(file.path, section)}
-    if "backend" in file.name and not written.keys() <= settable:
+    if "backend" in file.name and not _BACKEND_SETTINGS.isdisjoint(written.keys() - settable):
         return  # It's for `init`, even if the module has a variable `region` too.
     yield from ((address, given) for address, given in written.items() if address in settable)
 

@@ -48,6 +48,7 @@ def messages(splat_ls, options=""):
         ({"envs/prod.tfvars.json": '{"subnets": [], "on": true, "disks": []}'}, True),
         ({"backend.tfvars": "other = {\nsubnets = 1\non = 1\ndisks = 1\n}"}, False),
         ({"envs/dev/backend.tfvars": f'{ALL}bucket = "state"'}, False),
+        ({"envs/backend-prod.tfvars": f"{ALL}unused = 1"}, True),
         ({"test/fixtures/on.tfvars": ALL}, False),
         ({"other/terraform.tfvars": ALL, "other/main.tf": ""}, False),
         ({".old/prod.tfvars": ALL}, False),
