@@ -159,4 +159,8 @@ def failures_at(context: Context) -> tuple[Failure, ...]:
     """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
     sites = [*error_sites(context.attribute), *error_sites(context.attribute.by_default)]
     node = context.unwrapped.node
-    return tuple(site.failure for site in sites if site.context.node is node)
+    # An attribute can have hundreds of failures, and spans are quicker to compare than contexts.
+    nearby = [
+        site for site in sites if site.failure.operand.start <= node.end and node.start <= site.failure.operand.end
+    ]
+    return tuple(site.failure for site in nearby if site.context.node is node)
