@@ -631,3 +631,15 @@ module "net" { zones = ["a"] }
 #- net/main.tf
 variable "zones" {}
 output "first" { value = var.zones[0] }
+
+### An empty map of objects that lack optional attributes
+locals { on = false }
+module "child" {
+  source = "./child"
+  sites  = local.on ? { a = { name = "a" } } : {}
+  hosts  = local.on ? [{ name = "a" }] : []
+}
+
+#- child/main.tf
+variable "sites" { type = map(object({ name = string, port = optional(number, 80) })) }
+variable "hosts" { type = list(object({ name = string, port = optional(number, 80) })) }
