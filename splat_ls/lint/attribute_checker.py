@@ -188,7 +188,7 @@ def _configured_severity(reported: Reported, former: Sequence[str], settings: Se
     own = settings.rules.get(reported.rule.code)
     earlier = [settings.rules[code] for code in former if code in settings.rules and code not in settings.unselected]
     hiding = [severity for severity in earlier if severity in (Severity.OFF, Severity.HINT)]
-    if reported.world is World.CALL:  # Until lately, the setting of the former code was all that counted there.
+    if reported.world is World.CALL:  # Older settings name the former code, so that one can still hide it.
         return next(filter(None, (*hiding, own, *earlier)), reported.severity)
     if own or hiding:
         return own or hiding[0]
