@@ -14,7 +14,7 @@ from splat_ls.value.value import Provenance, Value
 
 T = TypeVar("T")
 
-_FIELDS: Final = [field.name for field in fields(Value)]
+_FIELDS: Final = [field.name for field in fields(Value) if field.init]
 _MAX_KEPT: Final = 20_000
 """With more results and values, the next version starts empty. Each keystroke in an argument adds some."""
 
