@@ -94,26 +94,26 @@ def _has_unknown_instances(attribute: AttributeContext) -> bool:
 
 
 def _deciders_that_read(module: Module, variable: str) -> Sequence[PlacedAttribute]:
-    def find() -> list[PlacedAttribute]:
-        return [placed for placed in _deciders(module) if variable in module.variables_read(placed)]
+    def by_variable() -> dict[str, list[PlacedAttribute]]:
+        readers: dict[str, list[PlacedAttribute]] = {}
+        for placed in _deciders(module):
+            for read in module.variables_read(placed):
+                readers.setdefault(read, []).append(placed)
+        return readers
 
-    return module.cached((_deciders_that_read, variable), find) or ()
+    return (module.cached(_deciders_that_read, by_variable) or {}).get(variable, ())
 
 
-def _deciders(module: Module) -> Sequence[PlacedAttribute]:
-    """Returns each `count`, `for_each` and `enabled`, and the arguments that reach one in a called module."""
-
-    def find() -> Iterator[PlacedAttribute]:
-        for address in sorted(module.addresses):
-            declaration = module.declaration(address)
-            if declaration is None:
-                continue  # It's declared twice.
-            if repetition_argument := declaration.placed(declaration.repetition.value):
-                yield repetition_argument
-            if declaration.block.type == "module":
-                yield from _deciding_arguments(module, declaration.block)
-
-    return module.cached(_deciders, lambda: list(find())) or ()
+def _deciders(module: Module) -> Iterator[PlacedAttribute]:
+    """Yields each `count`, `for_each` and `enabled`, and the arguments that reach one in a called module."""
+    for address in sorted(module.addresses):
+        declaration = module.declaration(address)
+        if declaration is None:
+            continue  # It's declared twice.
+        if repetition_argument := declaration.placed(declaration.repetition.value):
+            yield repetition_argument
+        if declaration.block.type == "module":
+            yield from _deciding_arguments(module, declaration.block)
 
 
 def _deciding_arguments(module: Module, call: Block) -> Iterator[PlacedAttribute]:
