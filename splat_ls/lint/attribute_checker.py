@@ -49,7 +49,7 @@ class Wanted:
     within: Span | None = None
     """Leaves out the findings that don't touch it, and so saves validating their fixes."""
     depth: Depth = Depth.FULL
-    has_environments: bool = True
+    checks_environments: bool = True
     """Without them, a module is as its callers see it."""
 
 
@@ -90,7 +90,10 @@ def check_guarded(
             return check_attribute(attribute, rules, settings, wanted)
 
         whole = AttributeContext.of(module, placed)
-        findings = in_each_environment(whole, check, rules, wanted.depth) if wanted.has_environments else check(whole)
+        if wanted.checks_environments:
+            findings = in_each_environment(whole, check, rules, wanted.depth)
+        else:
+            findings = check(whole)
         if is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
@@ -132,11 +135,11 @@ def check_attribute(
 
     by_values: dict[AttributeContext, list[Reported]] = {}
     for reported in found:
-        values = reported.violation.context.attribute if reported.takes_values_for_types else attribute
+        values = reported.violation.context.attribute if reported.is_about_written_shape else attribute
         by_values.setdefault(values, []).append(reported)
     findings = []
     for values, group in by_values.items():
-        is_advice = group[0].takes_values_for_types
+        is_advice = group[0].is_about_written_shape
         depth = Depth.FULL if is_advice else wanted.depth  # `advice_only` may drop the first fix.
         valid = valid_fixes(values, list(_with_wanted_fixes(group, wanted.fixes)), rules, depth)
         for reported, fixes in zip(group, valid, strict=True):
@@ -192,7 +195,7 @@ def _configured_severity(reported: Reported, former: Sequence[str], settings: Se
         return next(filter(None, (*hiding, own, *earlier)), reported.severity)
     if own or hiding:
         return own or hiding[0]
-    if reported.takes_values_for_types and Severity.ERROR in earlier:
+    if reported.is_about_written_shape and Severity.ERROR in earlier:
         return Severity.ERROR  # A check that failed under the former code still does.
     return reported.severity
 

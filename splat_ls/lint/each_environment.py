@@ -23,7 +23,7 @@ def in_each_environment(
 ) -> list[Finding]:
     """Returns each finding of an attribute once. If it depends on the environment, it names those that fail."""
     module = attribute.module
-    if "" in module.environments:
+    if not module.has_environments:
         return check(attribute)
     first = AttributeContext(next(iter(module.environments.values())), attribute.placed)
     in_first, dependencies = module.track_dependencies(partial(check, first))

@@ -16,7 +16,7 @@ from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span
 
-_AS_CALLED: Final = replace(WITHOUT_FIXES, has_environments=False)
+_AS_CALLED: Final = replace(WITHOUT_FIXES, checks_environments=False)
 
 
 def uses_in(
@@ -30,7 +30,7 @@ def uses_in(
     def find(attribute: AttributeContext) -> list[Finding]:
         # The check of the file itself reports an attribute that can't be checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
-        if "" not in attribute.module.environments:  # An `example.tfvars` mustn't bring back what's hidden at calls.
+        if attribute.module.has_environments:  # An `example.tfvars` mustn't bring back what's hidden at calls.
             as_called, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
             spans = {finding.span for finding in findings}
             findings += [finding for finding in as_called if finding.span not in spans]

@@ -48,7 +48,7 @@ class Reported:
         return self.severity.reaches(Severity.WARNING)
 
     @property
-    def takes_values_for_types(self) -> bool:
+    def is_about_written_shape(self) -> bool:
         """Whether it's about the shape of a default or a value in tfvars. Its context then has those values."""
         return self.world is World.PLAN and Topic.INPUTS not in self.rule.topics
 

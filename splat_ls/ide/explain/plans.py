@@ -88,7 +88,7 @@ class Plans:
 
     def without_placeholders(self) -> Plans:
         """Returns the plans without the empty defaults that would decide the result, since callers replace those."""
-        if "" not in self._environments:
+        if self.context.module.has_environments:
             return self  # Nobody calls a module with environments, so its defaults are what's deployed.
         placeholders = set()
         if all(map(_suggests_no_elements, self.values)):  # `join(",", var.disks[*].name)` with `default = []`
