@@ -152,8 +152,10 @@ def _lines(cell: Cell) -> list[str]:
 
 
 def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
-    for number, line in enumerate(lines):
-        yield ("" if number else label).ljust(_LABEL_WIDTH) + line
+    """Yields lines in a column, with a label before the first."""
+    for line in lines:
+        yield label.ljust(_LABEL_WIDTH) + line
+        label = ""
 
 
 def _failure(context: Context) -> str:

@@ -14,10 +14,10 @@ def is_absence(site: ErrorSite) -> bool:
         return True
     if failure.actual.length != 0:
         return False
-    # A `for` with braces gives an object. `each.value.size` of a written `{}` is a wrong shape.
-    return failure.kind is FailureKind.ELEMENT or (
-        failure.kind is FailureKind.ATTRIBUTE and site.provenance is not None
-    )
+    if failure.kind is FailureKind.ATTRIBUTE:
+        # A `for` with braces gives an object. `each.value.size` of a written `{}` is a wrong shape.
+        return site.provenance is not None
+    return failure.kind is FailureKind.ELEMENT
 
 
 def is_switched_off(site: ErrorSite) -> bool:

@@ -80,17 +80,19 @@ def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | No
         called = call.called_by(argument.module, only=Entries(argument.child_variable, tuple(kept)))
         return failure.in_called_module.recurs_from(called) is not None
 
+    def works_without(position: int) -> bool:
+        return not fails_with(other for other in positions if other != position)
+
     if fails_with([]):
         return None  # The argument is wrong as a whole, like a map for a splat.
     failing = [position for position in positions if fails_with([position])]
     if _is_lookup(failure.site):
         # With `var.nets[net.peer]`, an entry also fails alone because it lacks its peer.
-        failing = [
-            position for position in failing if not fails_with(other for other in positions if other != position)
-        ]
+        failing = [position for position in failing if works_without(position)]
     if not 0 < len(failing) < len(positions):
         return None
-    return f"[{quoted(value.names[failing[0]]) if value.names else failing[0]}]"
+    first = failing[0]
+    return f"[{quoted(value.names[first])}]" if value.names else f"[{first}]"
 
 
 def _is_lookup(site: ErrorSite) -> bool:

@@ -12,7 +12,7 @@ from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.references import whole_block
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Step, Traversal, children, unwrap
+from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Node, Step, Traversal, children, unwrap
 from splat_ls.text.span import RelOffset
 from splat_ls.value.convert import missing_attribute
 from splat_ls.value.failure import Demand, Failure, FailureKind, Stops
@@ -160,7 +160,9 @@ def failures_at(context: Context) -> tuple[Failure, ...]:
     sites = [*error_sites(context.attribute), *error_sites(context.attribute.by_default)]
     node = context.unwrapped.node
     # An attribute can have hundreds of failures, and spans are quicker to compare than contexts.
-    nearby = [
-        site for site in sites if site.failure.operand.start <= node.end and node.start <= site.failure.operand.end
-    ]
+    nearby = [site for site in sites if _touches(site.failure.operand, node)]
     return tuple(site.failure for site in nearby if site.context.node is node)
+
+
+def _touches(one: Node, other: Node) -> bool:
+    return one.start <= other.end and other.start <= one.end

@@ -243,9 +243,7 @@ def _describe_mismatch(site: ErrorSite) -> str:
             subject = as_code(context.one_line_of()) if isinstance(context.node, Traversal) else "This object"
             return f"{subject} lacks {missing}"
         return _describe_misfit(_requirement(context), failure.expected, failure.actual)
-    if actual == expected:
-        return f"{_requirement(context)} {expected} of another type"
-    return f"{_requirement(context)} {expected}, not {actual}"
+    return _describe_contrast(_requirement(context), expected, actual)
 
 
 def describe_tfvars_misfit(variable: str, expected: Type, actual: Value) -> str:
@@ -260,9 +258,13 @@ def _describe_misfit(requirement: _Requirement, declared: Type, value: Value) ->
     if declared.element and is_same_collection(declared, value.type) and fit(value, declared) is Fit.POSSIBLE:
         return f"{requirement} elements of one type"  # `map(any)`
     expected, actual = contrast(declared, value)
-    return (
-        f"{requirement} {expected} of another type" if actual == expected else f"{requirement} {expected}, not {actual}"
-    )
+    return _describe_contrast(requirement, expected, actual)
+
+
+def _describe_contrast(requirement: _Requirement, expected: str, actual: str) -> str:
+    if actual == expected:
+        return f"{requirement} {expected} of another type"
+    return f"{requirement} {expected}, not {actual}"
 
 
 def _describe_results(site: ErrorSite) -> str:

@@ -191,10 +191,13 @@ def _configured_severity(reported: Reported, former: Sequence[str], settings: Se
     own = settings.rules.get(reported.rule.code)
     earlier = [settings.rules[code] for code in former if code in settings.rules and code not in settings.unselected]
     hiding = [severity for severity in earlier if severity in (Severity.OFF, Severity.HINT)]
-    if reported.world is World.CALL:  # Older settings name the former code, so that one can still hide it.
-        return next(filter(None, (*hiding, own, *earlier)), reported.severity)
-    if own or hiding:
-        return own or hiding[0]
+    is_at_call = reported.world is World.CALL
+    if hiding and (is_at_call or own is None):
+        return hiding[0]  # At a call, `map-splat = "error"` didn't apply, so it can't undo `type-mismatch = "off"`.
+    if own:
+        return own
+    if earlier and is_at_call:
+        return earlier[0]
     if reported.is_about_written_shape and Severity.ERROR in earlier:
         return Severity.ERROR  # A check that failed under the former code still does.
     return reported.severity

@@ -10,6 +10,7 @@ from functools import partial
 
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.finding import Finding
+from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Category, Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
@@ -35,7 +36,8 @@ def in_each_environment(
     versions: dict[Hashable, dict[str, Finding]] = {}
     for name, in_environment in attributes.items():
         seen: Counter[Hashable] = Counter()  # An argument can have two findings of one rule.
-        for finding in check(in_environment) if name in others else in_first:
+        findings = check(in_environment) if name in others else in_first
+        for finding in findings:
             place = finding.code, finding.span
             seen[place] += 1
             versions.setdefault((place, seen[place]), {})[name] = finding
@@ -61,13 +63,17 @@ def environments_to_check(module: Module, dependencies: AbstractSet[str]) -> lis
 def _merged(
     versions: Mapping[str, Finding], working: Sequence[AttributeContext], rules: Sequence[Rule], depth: Depth
 ) -> Finding:
-    """Returns the most severe version of a finding, with the fixes that work in all environments."""
+    """Returns the most severe of a finding's `versions` by environment, with the fixes that work in all of them.
+
+    `working` is its attribute in each environment that doesn't have it.
+    """
     finding = min(versions.values(), key=lambda version: list(Severity).index(version.severity))
-    reason = replace(finding.parts, files=(), defaults=())
-    alike = [name for name, version in versions.items() if replace(version.parts, files=(), defaults=()) == reason]
-    names_environment = any(not versions.keys().isdisjoint(version.parts.files) for version in versions.values())
-    if working or names_environment:
-        finding = replace(finding, parts=replace(finding.parts, files=tuple(alike)).also_with(versions))
+    alike = [name for name, version in versions.items() if _without_sources(version) == _without_sources(finding)]
+    named_files = {file for version in versions.values() for file in version.parts.files}
+    # If all fail because of a default or terraform.tfvars, a list of all environments would say nothing.
+    if working or not named_files.isdisjoint(versions):
+        parts = replace(finding.parts, files=tuple(alike))
+        finding = replace(finding, parts=parts.also_with(versions))
 
     menus = [version.menu for version in versions.values()]
     menus += [_fixes_in(attribute, versions[alike[0]], rules, depth) for attribute in working]
@@ -80,6 +86,10 @@ def _merged(
         fix_elsewhere=finding.fix_elsewhere if is_repair_common else None,
         assumes_defaults=False,  # The module's tfvars are known.
     )
+
+
+def _without_sources(finding: Finding) -> Message:
+    return replace(finding.parts, files=(), defaults=())
 
 
 def _fixes_in(working: AttributeContext, finding: Finding, rules: Sequence[Rule], depth: Depth) -> tuple[Fix, ...]:

@@ -49,7 +49,8 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     for other in others:
         if other.severity.reaches(severity):
             severity = other.severity  # `--fail-level error` mustn't miss a use.
-    parts = first.parts.also_with(file for other in others for file in (*other.parts.files, *other.parts.other_files))
+    other_files = [file for other in others for file in (*other.parts.files, *other.parts.other_files)]
+    parts = first.parts.also_with(other_files)
     return start, replace(first, parts=parts, severity=severity, other_uses=tuple(others))
 
 

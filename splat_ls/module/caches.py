@@ -44,9 +44,8 @@ class Caches:
         if ENVIRONMENTS not in changed:
             for name, old in self.environments.items():
                 own = QueryCache(entries=old.own.surviving(changed))
-                caches.environments[name] = Caches(
-                    own, by_default=QueryCache(entries=old.by_default.surviving(changed))
-                )
+                by_default = QueryCache(entries=old.by_default.surviving(changed))
+                caches.environments[name] = Caches(own, by_default)
         if any(address.startswith("terraform.") for address in changed):
             return caches  # No reference leads to `required_providers`, but the types of resources depend on it.
 

@@ -21,6 +21,7 @@ ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
+"""They tell a `backend.tfvars` with `bucket = "state"` from an environment such as `backend-prod.tfvars`."""
 _ASSIGNED_NAME: Final = re.compile(r"(?m)^([\w-]+) *=")
 
 Values: TypeAlias = Mapping[str, Declaration]

@@ -50,10 +50,14 @@ class Mistake:
 def find_mistake(context: Context) -> Mistake | None:
     """Returns the first mistake in a node, in the first environment or in one where it fails."""
     environments = context.module.environments
-    failing = Plans(context).failing if len(environments) > 1 and isinstance(context.node, Expression) else []
+    failing: list[Context] = []
+    if len(environments) > 1 and isinstance(context.node, Expression):
+        failing = Plans(context).failing
     is_only_in_some = 0 < len(failing) < len(environments)
-    suspects = [first_environment(context), *failing]
-    return next(filter(None, (_first_mistake(suspect, has_advice=not is_only_in_some) for suspect in suspects)), None)
+    for in_environment in (first_environment(context), *failing):
+        if mistake := _first_mistake(in_environment, has_advice=not is_only_in_some):
+            return mistake
+    return None
 
 
 def find_for_each_mistake(for_each: Context) -> Mistake | None:

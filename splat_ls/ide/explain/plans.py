@@ -28,8 +28,8 @@ from splat_ls.value.value import Tristate, Value, unknown_value
 View: TypeAlias = Callable[[Value], "Cell | None"]
 """Returns what there is to show of a value, None if that's nothing."""
 
-_HOVER_BUDGET: Final = 6_000
-"""The evaluation steps and parts of values in one hover. It's no time limit, so the text is the same on any machine."""
+_TABLE_BUDGET: Final = 6_000
+"""The evaluation steps and parts of values in one table. It's no time limit, so the text is the same on any machine."""
 
 _NOT_KNOWN: Final = Words("not known")
 
@@ -66,7 +66,7 @@ class Plans:
 
     context: Context
     unknown_variables: frozenset[str] = frozenset()
-    budget: int = _HOVER_BUDGET
+    budget: int = _TABLE_BUDGET
 
     @property
     def _environments(self) -> Mapping[str, Module]:
@@ -143,8 +143,13 @@ class Plans:
         in_attribute = context.module.variables_read(context.placed)
         if any(mentions(code, name) for name in context.attribute.scope.bound):
             return in_attribute
-        read = [context.module.inputs.of_address(address) for address in map(leading_address, walk(code)) if address]
-        return in_attribute & frozenset().union(*(in_attribute if own is None else own for own in read))
+        variables: set[str] = set()
+        for address in filter(None, map(leading_address, walk(code))):
+            behind = context.module.inputs.of_address(address)
+            if behind is None:
+                return in_attribute  # It reads a cycle.
+            variables |= behind
+        return in_attribute & variables
 
     def _defaults(self, matches: Callable[[Value], bool]) -> set[str]:
         """Returns the node's variables that no tfvars file sets, and whose default matches."""
@@ -201,8 +206,9 @@ def _sample(planned: Context, budget: int) -> _Sample:
     values = {}
     cost = 0
     for instance in instances:
-        values[instance.keys], steps = _evaluate(planned, planned.attribute.scope.with_names(instance.bound))
-        cost += steps + values[instance.keys].size
+        value, steps = _evaluate(planned, planned.attribute.scope.with_names(instance.bound))
+        values[instance.keys] = value
+        cost += steps + value.size
         if cost > budget:
             break
     return _Sample(values, instance_count=len(instances), cost=cost)
@@ -215,7 +221,9 @@ def _evaluate(context: Context, scope: Scope) -> tuple[Value, int]:
         scope = body_scope(loop, state.value(loop.source, scope), scope)
     attempt = state.attempt_value(context.expression, scope, UNGUARDED)
     value = attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
-    return unknown_value() if may_be_missing(context, scope) else value, MAX_STEPS - state.steps
+    if may_be_missing(context, scope):
+        value = unknown_value()
+    return value, MAX_STEPS - state.steps
 
 
 def _listing(environment: str, sample: _Sample, view: View) -> Listing:
