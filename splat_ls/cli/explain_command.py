@@ -43,7 +43,6 @@ _WIDTH: Final = 90
 _HEIGHT: Final = 100
 """How much is printed of a type or value. Nobody reads more on a terminal."""
 _LABEL_WIDTH: Final = len("Default:  ")
-_REPAIR_WIDTH: Final = len("Probably meant: ")
 
 _AFTER_APPLY: Final = {
     Tristate.YES: "only known after apply",
@@ -94,10 +93,10 @@ def _report(finding: Finding) -> str:
 def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
     """Yields what an expression gives, in words and in other code."""
     if explanation.is_mistake:
-        if explanation.equivalent:  # Otherwise, a finding says as much.
-            sentence, _, label = explanation.sentence.rpartition(". ")
-            yield sentence
-            yield f"{label:{_REPAIR_WIDTH}}{one_line(explanation.equivalent)}"
+        if explanation.equivalent or explanation.repair:  # Otherwise, a finding says as much.
+            yield explanation.sentence
+        if explanation.equivalent:
+            yield f"It means:       {one_line(explanation.equivalent)}"
         if explanation.repair:
             yield f"Probably meant: {one_line(explanation.repair)}"
         return

@@ -72,9 +72,10 @@ def test_hovers(case: dict[str, Any]) -> None:
     star = tree.text.find("*", span.start, span.end)
     found = hover(tree, module, star if star >= 0 else span.start + 1)
     assert found
-    assert found.explanation.equivalent
+    first_code = found.explanation.equivalent or found.explanation.repair
+    assert first_code
     shapes = [expression_shape(text) for text in (wanted["for"], *wanted.get("accept", []))]
-    assert expression_shape(found.explanation.equivalent) in shapes, found.explanation.equivalent
+    assert expression_shape(first_code) in shapes, first_code
 
 
 @pytest.mark.parametrize("case", [case for case in CASES if "fixes" in case], ids=lambda case: case["id"])

@@ -23,8 +23,8 @@ from splat_ls.value.value import Nullness
 class Explanation:
     """The content of a hover, or of `explain`.
 
-    `sentence` has code in backticks, and may be empty. If it ends in a colon, it announces `equivalent`, such as a fix.
-    `repair` is what was probably meant, if `equivalent` is what a failing legacy splat really means.
+    `sentence` has code in backticks, and may be empty. For a mistake, `equivalent` is what a legacy splat really means,
+    and `repair` is what was probably meant.
     """
 
     sentence: str = ""
@@ -35,7 +35,7 @@ class Explanation:
 
     @classmethod
     def of_mistake(cls, mistake: Mistake) -> Explanation:
-        return cls(mistake.sentence, equivalent=mistake.code, is_mistake=True, repair=mistake.repair)
+        return cls(mistake.sentence, equivalent=mistake.meaning, is_mistake=True, repair=mistake.repair)
 
     @property
     def is_empty(self) -> bool:

@@ -25,11 +25,13 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
     page = _Page(is_markdown=is_markdown)
     shape = explanation.shape
     if explanation.sentence:
-        page.paragraphs.append(explanation.sentence)
+        page.paragraphs.append(_first_paragraph(explanation))
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
+    if explanation.equivalent and explanation.repair:
+        page.paragraphs.append("Probably meant:")
     if explanation.repair:
-        page.paragraphs += ["Probably meant:", page.block(visible(one_line(explanation.repair)))]
+        page.paragraphs.append(page.block(visible(one_line(explanation.repair))))
     planned = shape.planned
     if planned and planned.only_cell is None:
         # The table comes first, so that only the type can be out of sight.
@@ -50,6 +52,15 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
     if planned and planned.only_cell:
         page.add(planned.label, planned.only_cell, height=height)
     return page.text
+
+
+def _first_paragraph(explanation: Explanation) -> str:
+    """Returns the sentence. That of a mistake also introduces the code after it."""
+    if explanation.is_mistake and explanation.equivalent:
+        return f"{explanation.sentence}. It means:"
+    if explanation.repair:
+        return f"{explanation.sentence}. Probably meant:"
+    return explanation.sentence
 
 
 def _type_label(shape: Shape) -> str:

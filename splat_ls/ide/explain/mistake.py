@@ -37,12 +37,13 @@ from splat_ls.value.value import Tristate
 
 @dataclass(frozen=True, slots=True)
 class Mistake:
-    """A sentence about a mistake, and the code that it announces, if any."""
+    """A sentence about a mistake, and the code that explains or repairs it."""
 
     sentence: str
-    code: str | None = None
+    meaning: str | None = None
+    """What a legacy splat really means."""
     repair: str | None = None
-    """What was probably meant, if `code` is what a legacy splat really means."""
+    """What was probably meant."""
     finding: Finding | None = None
     """The warning or error that reports it."""
 
@@ -153,10 +154,8 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool, has_advice
     if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
         loop = to_for(subject.node, subject.source_text, subject.scope)
-        return Mistake(f"{sentence}. It means:", code=loop, repair=repair, finding=finding)
-    if repair is None:
-        return Mistake(sentence, finding=finding)
-    return Mistake(f"{sentence}. Probably meant:", code=repair, finding=finding)
+        return Mistake(sentence, meaning=loop, repair=repair, finding=finding)
+    return Mistake(sentence, repair=repair, finding=finding)
 
 
 def _map_sentence(splat: Splat, *, fails: bool) -> str:

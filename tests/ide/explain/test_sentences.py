@@ -6,6 +6,7 @@ import re
 
 import pytest
 
+from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
 from tests.module.support import module_of
 from tests.server.editor import Editor
@@ -244,7 +245,7 @@ def explained(expression, at):
 
 def said(expression, at):
     found = explained(expression, at)
-    return found and found.sentence
+    return found and found.sentence and hover_text(found, is_markdown=True).partition("\n")[0]
 
 
 @pytest.mark.parametrize(("expression", "sentence"), LINES)
@@ -275,7 +276,7 @@ def test_nothing_to_say(expression: str) -> None:
     ],
 )
 def test_probably_meant_is_a_valid_fix(expression, meant):
-    assert explained(expression, 1).equivalent == meant
+    assert explained(expression, 1).repair == meant
 
 
 @pytest.mark.parametrize(
@@ -321,7 +322,7 @@ def test_no_sentence_is_better_than_an_empty_one():
 
 def test_probably_meant_keeps_the_order_like_the_fix():
     found = explained("zipmap(var.zones, terraform_data.zoned[*].id)", 20)
-    assert re.fullmatch(r"\[for (\w+) in var.zones : terraform_data.zoned\[\1\].id\]", found.equivalent)
+    assert re.fullmatch(r"\[for (\w+) in var.zones : terraform_data.zoned\[\1\].id\]", found.repair)
 
 
 def test_code_in_a_message_stays_text():
