@@ -33,9 +33,7 @@ def _violation(argument: AttributeContext, unknown: UnknownInstances, subject: s
     if unknown.is_passed:
         message = f"The {subject} of {address} in the module must be known before apply"
     else:
-        message = (
-            f"With this, the module takes the {subject} of {address} from another value that's unknown until apply"
-        )
+        message = f"This turns on code that leaves the {subject} of {address} in the module unknown until apply"
     in_module = repetition.behind(CallStep(argument.placed.blocks[0]))
     assert repetition.placed.attribute.value  # It has been evaluated.
     root = argument.root

@@ -209,7 +209,7 @@ def test_environments_beyond_the_limit_are_named(splat_ls):
     splat_ls.write({"main.tf": SWITCH, **files, "y.tfvars": OFF, "z.tfvars": OFF})
     ran = splat_ls("check")
     assert ran.status == 0
-    assert "y.tfvars: This environment and the 1 after it aren't checked" in ran.err
+    assert "y.tfvars: Only the 50 environments before this one are checked" in ran.err
 
 
 @pytest.mark.parametrize("changed", ["envs/dev.tfvars", "envs/backend.tfvars"])

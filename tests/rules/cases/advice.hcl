@@ -281,14 +281,14 @@ variable "quota" { type = object({ cores = number, disks = number, hours = numbe
 module "with_literal" {
   source = "./app"
   on     = true
-#>         ^^^^ warning count-unknown: With this, the module takes the `count` of `terraform_data.this` from another value that's unknown until apply
+#>         ^^^^ warning count-unknown: This turns on code that leaves the `count` of `terraform_data.this` in the module unknown until apply
   store  = { network = "a" }
 }
 module "with_id" {
   source = "./app"
   on     = true
   store  = { network = terraform_data.single.id }
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: With this, the module takes the `count` of `terraform_data.this` from another value that's unknown until apply
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This turns on code that leaves the `count` of `terraform_data.this` in the module unknown until apply
 }
 module "off" {
   source = "./app"
