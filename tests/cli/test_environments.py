@@ -106,11 +106,9 @@ def test_a_finding_appears_once_and_names_the_files_that_fail(splat_ls, files, m
 
 
 def test_a_mistake_for_any_caller_names_no_file(splat_ls):
-    splat_ls.write({**STAGES, "main.tf": SWITCH.replace("[0].id", ".*.id[0] + terraform_data.a.id")})
-    assert [message for message in messages(splat_ls) if "index" in message or "list" in message] == [
-        "`[0]` applies to the whole list, not to each element",
-        "`terraform_data.a` uses `count`, so it needs an index",
-    ]
+    module = SWITCH.replace("[0].id", ".id") + 'output "ids" { value = terraform_data.a.*.id }\n'
+    splat_ls.write({**STAGES, "main.tf": module})
+    assert messages(splat_ls) == ["`terraform_data.a` uses `count`, so it needs an index", "Legacy splat syntax"]
 
 
 def test_a_call_fails_in_one_environment(splat_ls):

@@ -1,4 +1,5 @@
 // Edits a module in VS Code, from the first squiggle to a file fixed on save.
+import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -28,7 +29,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await error.waitFor();
   await page.locator(".squiggly-info").waitFor();
   const serverProcess = () => Number(execFileSync("pgrep", ["--full", `${path.dirname(folder)}/extensions/.*/${server}$`]));
-  serverProcess();
+  assert.ok(serverProcess() > 0);
   step(`findings, from ${server}`);
 
   await page.keyboard.press("Control+Shift+M");

@@ -14,8 +14,7 @@ from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
 from splat_ls.syntax.nodes import Call, Object, Tuple, Variable, key_name
 from splat_ls.syntax.parser import parse_expression
-from tests.ide.explain.test_hover_text import module_with_environments
-from tests.module.support import module_of
+from tests.module.support import module_of, module_with_environments
 from tests.support.answer import scope_of
 from tests.support.engine import SEED, ask
 from tests.support.random_expressions import LOCALS, random_expression, random_expressions

@@ -6,9 +6,10 @@ import posixpath
 from collections.abc import Mapping
 from functools import cache, partial
 
+from splat_ls.module.environments import TfvarsFile
 from splat_ls.module.file_names import Tool, declaring_files, local_path
 from splat_ls.module.module import Module
-from splat_ls.module.parse_file import parse_file
+from splat_ls.module.parse_file import parse_file, parse_tfvars
 
 
 def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Tool.EITHER) -> Module:
@@ -29,3 +30,12 @@ def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Too
         return module_in(inner) if any(path.startswith(f"{inner}/") for path in texts) else None
 
     return module_in(folder)
+
+
+def module_with_environments(files):
+    """Returns the module of some files. Those in `envs/` are its environments."""
+    paths = [path for path in files if path.startswith("envs/")]
+    candidates = tuple(TfvarsFile(path, path, parse_tfvars(path, files[path])) for path in paths)
+    module = module_of(files)
+    trees = module.sources.index.trees
+    return Module(lambda: trees, candidates=lambda: candidates) if candidates else module

@@ -10,10 +10,7 @@ import pytest
 
 from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
-from splat_ls.module.environments import TfvarsFile
-from splat_ls.module.module import Module
-from splat_ls.module.parse_file import parse_tfvars
-from tests.module.support import module_of
+from tests.module.support import module_with_environments
 
 FOLDER = Path(__file__).parent / "hovers"
 DECLARATIONS = (FOLDER / "declarations.txt").read_text("utf-8")
@@ -22,15 +19,6 @@ EXAMPLES = [
     for topic in ("calls", "loops", "mistakes", "names", "repetition", "shapes", "splats", "values", "tables")
     for example in (FOLDER / f"{topic}.txt").read_text("utf-8").split("\n\n")
 ]
-
-
-def module_with_environments(files):
-    """Returns the module of some files. Those in `envs/` are its environments."""
-    paths = [path for path in files if path.startswith("envs/")]
-    candidates = tuple(TfvarsFile(path, path, parse_tfvars(path, files[path])) for path in paths)
-    module = module_of(files)
-    trees = module.sources.index.trees
-    return Module(lambda: trees, candidates=lambda: candidates) if candidates else module
 
 
 def hover_lines(marked):

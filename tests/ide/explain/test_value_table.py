@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from splat_ls.ide.explain.hover_text import hover_text
 from splat_ls.ide.hover import hover
-from tests.ide.explain.test_hover_text import module_with_environments
+from tests.module.support import module_with_environments
 
 LONG = "x" * 70
 TEXTS = st.lists(st.sampled_from(["a", "b", LONG]), max_size=3).map(lambda parts: f'"{"".join(parts)}"')
@@ -22,9 +22,8 @@ VALUES = st.recursive(
 
 
 def markdown(tfvars, repetition=""):
-    text = (
-        f'variable "v" {{}}\nresource "a" "b" {{\n  {repetition}\n  x = {"each.value" if repetition else "var.v"}\n}}\n'
-    )
+    value = "each.value" if repetition else "var.v"
+    text = f'variable "v" {{}}\nresource "a" "b" {{\n  {repetition}\n  x = {value}\n}}\n'
     module = module_with_environments({"main.tf": text, **tfvars})
     found = hover(module.files["main.tf"], module, text.index("x ="))
     return hover_text(found.explanation, is_markdown=True)
@@ -75,8 +74,8 @@ def test_environments_share_the_lines():
 
 
 def test_values_keys_and_file_names_stay_text():
-    attack = "```\\n[x](y)<b>\\u202e"
-    value = f'v = {{ "{attack}" = "{attack}", b = "c" }}'
+    markup = "```\\n[x](y)<b>\\u202e"
+    value = f'v = {{ "{markup}" = "{markup}", b = "c" }}'
     shown = markdown({"envs/\n````\n\x1b.tfvars": value, "envs/b.tfvars": "v = {}"}, "for_each = var.v")
     label, opener, *lines, closer = shown.split("\n")
     assert (label, opener, len(lines), closer) == ("Value:", "`````terraform", 3, "`````")
