@@ -72,14 +72,14 @@ def _costs(folder: Path, other_version: Path | None) -> Iterator[Sequence[str]]:
         for name, program in programs.items():
             runs[name].append(run([*program, *_CHECK], folder, statuses=_CHECKED))
     for name, program in programs.items():
-        seconds = median(each.cpu_seconds for each in runs[name])
-        megabytes = median(each.peak_megabytes for each in runs[name])
+        seconds = median(check.cpu_seconds for check in runs[name])
+        megabytes = median(check.peak_megabytes for check in runs[name])
         yield name, f"{seconds:.1f} s", f"{megabytes:.0f} MB", f"{_function_calls(program, folder) / 1e6:.1f} million"
 
 
 def _function_calls(program: Sequence[str], folder: Path) -> int:
     """Counts the function calls of `check`. Unlike times, they hardly differ from run to run."""
-    *python, _, _ = program  # Without `-m splat_ls`.
+    python = program[: program.index("-m")]
     counted = run([*python, str(Path(__file__).with_name("count_calls.py")), *_CHECK], folder)
     return int(counted.output.split()[-1])
 
