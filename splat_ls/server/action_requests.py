@@ -84,9 +84,12 @@ class CodeActions:
         """Returns whether `codeAction/resolve` may change a property of an action."""
         return name in (capability(self._client, "text_document.code_action.resolve_support.properties") or ())
 
-    def _module_findings(self, file: File) -> dict[str, list[Finding]]:
+    def _module_findings(self, file: File) -> Iterator[tuple[str, list[Finding]]]:
+        """Starts with linked files, because an edit there disables the action. The open file is quick, so it's next."""
         paths = self._workspace.linted_files(module_folder(file.path))
-        return {path: [finding for _, finding in self._files.get(path).findings()] for path in paths}
+        linked = self._shared(paths)
+        for path in sorted(paths, key=lambda path: (path not in linked, path != file.path)):
+            yield path, [finding for _, finding in self._files.get(path).findings()]
 
     def _actions(
         self, file: File, span: Span, only: Sequence[str], module_findings: ModuleFindings | None

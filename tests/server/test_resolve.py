@@ -95,6 +95,14 @@ def test_nothing_is_updated_if_for_each_has_become_invalid(editor):
     assert resolved["command"]["arguments"] == ["Nothing was updated. Repair the `for_each` of `aws_eip.a` first."]
 
 
+def test_linked_file_counts_although_the_open_one_has_two_references(tmp_path):
+    write(tmp_path, {".git/HEAD": "", "a/z.tf": IPS.replace("ips", "more"), "b/main.tf": ""})
+    (tmp_path / "b/z.tf").symlink_to(tmp_path / "a/z.tf")
+    editor = Editor(tmp_path, text_document={"codeAction": {**RESOLVING["codeAction"], "disabledSupport": True}})
+    (offered,) = updates(editor.open("a/main.tf", BLOCK + IDS + IPS))
+    assert "linked file" in offered["disabled"]["reason"]
+
+
 def test_file_that_has_been_linked_since_is_not_edited(editor, tmp_path):
     write(tmp_path, {".git/HEAD": "", "a/main.tf": BLOCK + IDS, "a/ips.tf": IPS, "b/main.tf": ""})
     (offered,) = updates(editor.open("a/main.tf", BLOCK + IDS))
