@@ -35,6 +35,12 @@ class Evidence(Enum):
     WRONG_TYPE = "it's certain, or it's a wrong type in each instance or element, if there are any"
     POSSIBLE = "nothing catches it. That's enough to reject a fix"
 
+    def reaches(self, attribute: AttributeContext) -> bool:
+        """Returns whether an attribute's block is sure enough to have instances."""
+        if self is Evidence.CERTAIN:
+            return attribute.is_surely_evaluated
+        return attribute.reach is not Tristate.NO
+
     def accepts(self, failure: Failure | None) -> bool:
         if failure is None:
             return False
@@ -128,12 +134,6 @@ def _instances(source: AttributeContext, budget: int) -> list[CallStep]:
     return [CallStep(block)]
 
 
-def _is_reached(attribute: AttributeContext, evidence: Evidence) -> bool:
-    if evidence is Evidence.CERTAIN:
-        return attribute.is_surely_evaluated
-    return attribute.reach is not Tristate.NO
-
-
 def _failures(child: Module, called: Module, evidence: Evidence, budget: int) -> list[InnerFailure]:
     """Returns the failures in `called`, which is `child` with the arguments of a call."""
     found: list[InnerFailure] = []
@@ -152,7 +152,7 @@ def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> It
     for blocks, attributes in _attributes_by_instances(child).items():
         if not unreached.isdisjoint(blocks):
             continue
-        if _is_reached(AttributeContext(called, attributes[0]), evidence):
+        if evidence.reaches(AttributeContext(called, attributes[0])):
             yield from (AttributeContext(called, placed) for placed in attributes)
         else:
             unreached.add(blocks[-1])

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from splat_ls.diagnose.call_failures import Evidence
 from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
@@ -44,7 +45,9 @@ def _needing(argument: AttributeContext) -> UnknownInstances | None:
     if called is None or argument.by_default.reach is not Tristate.YES:
         return None
     call = CallStep(argument.placed.blocks[0])
-    for repetition in _unknown_repetitions(child, called, argument.child_variable):
+    # `create = true` doesn't surely turn on an inner call with `for_each = yamldecode(…)`.
+    evidence = Evidence.POSSIBLE if _may_be_computed(argument) else Evidence.CERTAIN
+    for repetition in _unknown_repetitions(child, called, argument.child_variable, evidence):
         without_argument = call.called_by(argument.module.by_default, unknown=argument.placed.attribute.name)
         remaining = repetition.evaluated_from(without_argument)
         if not _has_unknown_instances(remaining):
@@ -59,21 +62,21 @@ def _may_be_computed(argument: AttributeContext) -> bool:
     return argument.inference.value.computed_within is not Tristate.NO
 
 
-def _unknown_repetitions(child: Module, called: Module, variable: str) -> list[InnerAttribute]:
+def _unknown_repetitions(child: Module, called: Module, variable: str, evidence: Evidence) -> list[InnerAttribute]:
     """Returns those that read a variable. `called` is `child` with the arguments of a call."""
     distinct: dict[PlacedAttribute, InnerAttribute] = {}  # Many paths of calls can lead to the same attribute.
     for placed in _deciders_that_read(child, variable):
         reader = AttributeContext(called, placed)
-        if reader.reach is Tristate.NO:
+        if not evidence.reaches(reader):
             continue
         if _has_unknown_instances(reader):
             distinct.setdefault(placed, InnerAttribute(placed))
-        for repetition in _in_inner_call(reader):
+        for repetition in _in_inner_call(reader, evidence):
             distinct.setdefault(repetition.placed, repetition)
     return list(distinct.values())
 
 
-def _in_inner_call(argument: AttributeContext) -> list[InnerAttribute]:
+def _in_inner_call(argument: AttributeContext, evidence: Evidence) -> list[InnerAttribute]:
     """Returns the unknown repetitions in the module that an attribute is an argument for."""
     child = argument.child
     if child is None or not _may_be_computed(argument):
@@ -82,8 +85,8 @@ def _in_inner_call(argument: AttributeContext) -> list[InnerAttribute]:
     if called is None:
         return []
     call = CallStep(argument.placed.blocks[0])
-    find = partial(_unknown_repetitions, child, called, argument.child_variable)
-    found = call.shared(argument.module, (_unknown_repetitions, argument.child_variable), find)
+    find = partial(_unknown_repetitions, child, called, argument.child_variable, evidence)
+    found = call.shared(argument.module, (_unknown_repetitions, argument.child_variable, evidence), find)
     return [repetition.behind(call) for repetition in found]
 
 

@@ -300,3 +300,27 @@ variable "on" { type = bool }
 variable "store" { type = object({ network = string }) }
 resource "terraform_data" "secret" { count = var.on && var.store != null ? 1 : 0 }
 resource "terraform_data" "this" { count = one(terraform_data.secret[*].id) == "" ? 1 : 0 }
+
+### A switch only counts in an inner call that surely has instances
+module "sure" {
+  source = "./app"
+  on     = true
+#>         ^^^^ warning count-unknown: This turns on code that leaves the `count` of `module.inner.terraform_data.this` in the module unknown until apply
+}
+module "unsure" {
+  source = "./app"
+  on     = true
+  size   = length(file("sites.txt"))
+}
+#- app/main.tf
+variable "on" { type = bool }
+variable "size" { default = 1 }
+resource "terraform_data" "secret" { count = var.on ? 1 : 0 }
+module "inner" {
+  source = "./inner"
+  count  = var.size
+  secret = one(terraform_data.secret[*].id)
+}
+#- app/inner/main.tf
+variable "secret" { type = string }
+resource "terraform_data" "this" { count = var.secret == "" ? 1 : 0 }
