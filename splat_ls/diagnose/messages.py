@@ -248,6 +248,8 @@ def _describe_mismatch(site: ErrorSite) -> str:
 
 def describe_tfvars_misfit(variable: str, expected: Type, actual: Value) -> str:
     """Returns the sentence for a value that doesn't fit its variable. It only has names from the type."""
+    if missing := missing_names(expected, actual):
+        return f"{as_code(variable)} lacks {missing}"
     return _describe_misfit(_Requirement(as_code(variable), _TAKES), expected, actual)
 
 

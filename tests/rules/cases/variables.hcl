@@ -32,6 +32,11 @@ variable "v" { type = map(object({ name = string, ports = list(number) })) }
 #- terraform.tfvars
 v = { secret = { name = "a", ports = 1 } }
 
+variable "v" { type = object({ name = string, port = number, zone = string }) }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` lacks `port` and `zone`
+#- terraform.tfvars
+v = { name = "a", secret = 1 }
+
 variable "v" { type = object({ port = number, on = bool, zone = optional(string) }) }
 #- terraform.tfvars
 v = { port = "<fill in>", on = "<true or false>" }
