@@ -119,6 +119,15 @@ def test_a_call_fails_in_one_environment(splat_ls):
     ]
 
 
+def test_equal_instances_of_a_call_keep_the_values_of_their_environment(splat_ls):
+    caller = 'variable "names" {}\nmodule "m" {\n  source = "./m"\n  for_each = var.names\n  name = each.value\n}\n'
+    called = 'variable "name" {}\noutput "name" { value = upper(var.name) }\n'
+    environments = {"dev.tfvars": 'names = { web = "a" }', "prod.tfvars": "names = { web = null }"}
+    splat_ls.write({"main.tf": caller, "m/main.tf": called, **environments})
+    (message,) = messages(splat_ls)
+    assert message.startswith("With prod.tfvars, ")
+
+
 def test_an_example_of_a_called_module_hides_nothing(splat_ls):
     splat_ls.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": SWITCH, "m/example.tfvars": ON})
     assert messages(splat_ls) == ["Without `on`, the module's `output.id` fails: `terraform_data.a` is empty"]
