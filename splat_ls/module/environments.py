@@ -22,7 +22,7 @@ ENVIRONMENTS: Final = "(environments)"
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
 """They tell a `backend.tfvars` with `bucket = "state"` from an environment such as `backend-prod.tfvars`."""
-_ASSIGNED_NAME: Final = re.compile(r"(?m)^([\w-]+) *=")
+_ASSIGNED_NAME: Final = re.compile(r'([\w-]+)"? *[=:]')
 
 Values: TypeAlias = Mapping[str, Declaration]
 """By address, such as `tfvars.zones`."""

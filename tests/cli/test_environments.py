@@ -161,8 +161,16 @@ def test_files_that_fail_at_another_use_are_named_too(splat_ls):
     assert message.endswith("(it also fails with qa.tfvars)")
 
 
-def test_a_half_typed_file_is_no_layer_of_its_like(splat_ls):
-    splat_ls.write({"main.tf": SWITCH, "dev.tfvars": f"stage = 1\n{ON}x", "prod.tfvars": "stage = 2"})
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("dev.tfvars", f"stage = 1\n{ON}x"),
+        ("dev.tfvars", f"  stage = 1\n  {ON}x"),
+        ("dev.tfvars.json", '{"stage": 1, "on": true'),
+    ],
+)
+def test_a_half_typed_file_is_no_layer_of_its_like(splat_ls, name, text):
+    splat_ls.write({"main.tf": SWITCH, name: text, "prod.tfvars": "stage = 2"})
     assert messages(splat_ls) == ["With prod.tfvars, this fails because `var.on` is false"]
 
 
