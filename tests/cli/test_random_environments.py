@@ -29,8 +29,10 @@ PLACES = [
     'resource "terraform_data" "{name}" {{\n  {repetition}\n  input = upper({value})\n}}\n',
     'module "{name}" {{\n  source = "./inner"\n  {repetition}\n  name = {value}\n}}\n',
     'module "{name}" {{\n  source = "./outer"\n  {repetition}\n  names = {{ a = {value} }}\n}}\n',
-    'module "{name}" {{\n  source = "./echo"\n  {repetition}\n  name = {value}\n}}\n'
-    'output "{name}" {{ value = upper(module.{name}{key}.name) }}\n',
+    (
+        'module "{name}" {{\n  source = "./echo"\n  {repetition}\n  name = {value}\n}}\n'
+        'output "{name}" {{ value = upper(module.{name}{key}.name) }}\n'
+    ),
 ]
 CALLED = {
     "echo/main.tf": 'variable "name" {}\noutput "name" { value = var.name }\n',
