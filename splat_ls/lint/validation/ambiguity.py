@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from splat_ls.diagnose.error_site import failures_at
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
@@ -9,7 +10,8 @@ from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
-from splat_ls.semantic.splats import evaluated_splats, plain_splat
+from splat_ls.semantic.splats import evaluated_splats, plain_splat, splats
+from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,
     Call,
@@ -30,6 +32,7 @@ def has_other_reading(before: Context, after: Context) -> bool:
     """Returns whether the replaced node could mean something else than its replacement."""
     return (
         _passes_list_for_one_value(before, after)
+        or _may_read_key(before)
         or _may_lack_key(before, after)
         or _takes_key_of_outer_loop(before, after)
         or _indexes_unknown_type(after)
@@ -58,6 +61,15 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
                 return True  # `{ subnet_id = x[*].id }`
             case None if is_opaque(use) and not is_plural(use.placed.attribute.name):
                 return True  # `password = …`
+    return False
+
+
+def _may_read_key(before: Context) -> bool:
+    """Returns whether `merge(local.defaults, var.untyped)[*].port` may work, because a caller passes the key `port`."""
+    for splat in splats(before):
+        has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
+        if has_untyped_members and splat.site.each_steps and not splat.source_value.instances:
+            return not failures_at(before)
     return False
 
 

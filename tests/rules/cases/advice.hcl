@@ -39,9 +39,9 @@ locals { a = merge(var.sites, { extra = var.sites["eu"] })[*].name }
 
 locals { a = { for key, site in var.any : key => site }[*].name }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…key, site in var.any : key => site }` is an object, not a list
-#> unsafe: Use `values({ for key, site in var.any : key => site })[*].name`
-#> update: Use `[for o in { for key, site in var.any : key => site } : o.name]`
-#> update: Use `{ for k, o in { for key, site in var.any : key => site } : k => o.name }` (keeps the keys)
+#> manual: Use `values({ for key, site in var.any : key => site })[*].name`
+#> manual: Use `[for o in { for key, site in var.any : key => site } : o.name]`
+#> manual: Use `{ for k, o in { for key, site in var.any : key => site } : k => o.name }` (keeps the keys)
 
 resource "terraform_data" "this" {
   for_each = { eu = { db = { port = 1 } }, us = { web = { port = 2 } } }

@@ -200,15 +200,51 @@ locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cid
 
 locals { a = merge(merge(terraform_data.site, var.any), var.any)[*].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…terraform_data.site, var.any), var.any)` is an object, not a list
-#> unsafe: Use `values(merge(merge(terraform_data.site, var.any), var.any))[*].id`
-#> update: Use `[for o in merge(merge(terraform_data.site, var.any), var.any) : o.id]`
-#> update: Use `{ for k, o in merge(merge(terraform_data.site, var.any), var.any) : k => o.id }` (keeps the keys)
+#> manual: Use `values(merge(merge(terraform_data.site, var.any), var.any))[*].id`
+#> manual: Use `[for o in merge(merge(terraform_data.site, var.any), var.any) : o.id]`
+#> manual: Use `{ for k, o in merge(merge(terraform_data.site, var.any), var.any) : k => o.id }` (keeps the keys)
 
 locals { a = merge([for name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...)[*].cidr }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…net : "${name}-${key}" => subnet }]...)` is an object, not a list
-#> unsafe: Use `values(…name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...))[*].cidr`
-#> update: Use `[for o in …, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...) : o.cidr]`
-#> update: Use `{ for k, o in …y, subnet in net : "${name}-${key}" => subnet }]...) : k => o.cidr }` (keeps the keys)
+#> manual: Use `values(…name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...))[*].cidr`
+#> manual: Use `[for o in …, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...) : o.cidr]`
+#> manual: Use `{ for k, o in …y, subnet in net : "${name}-${key}" => subnet }]...) : k => o.cidr }` (keeps the keys)
+
+### So does a `map(any)`, unless its default has the key
+variable "subnets" { type = map(any) }
+variable "extra" {
+  type    = map(any)
+  default = {}
+}
+locals { a = merge(var.subnets, var.extra)[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.subnets, var.extra)` is a map, not a list
+#> manual: Use `values(merge(var.subnets, var.extra))[*].cidr`
+#> manual: Use `[for o in merge(var.subnets, var.extra) : o.cidr]`
+#> manual: Use `{ for k, o in merge(var.subnets, var.extra) : k => o.cidr }` (keeps the keys)
+
+variable "backup" {
+  type    = map(any)
+  default = { name = "nightly" }
+}
+locals { a = merge(var.backup, var.any)[*].name }
+
+### Untyped members may have the key, so `--unsafe` needs a plan that fails
+variable "subnets" { type = map(any) }
+locals { a = var.subnets[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
+#> manual: Use `values(var.subnets)[*].cidr`
+#> manual: Use `[for o in var.subnets : o.cidr]`
+#> manual: Use `{ for k, o in var.subnets : k => o.cidr }` (keeps the keys)
+
+variable "subnets" {
+  type    = map(any)
+  default = { a = { cidr = "10.0.1.0/24" } }
+}
+locals { a = var.subnets[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
+#> unsafe: Use `values(var.subnets)[*].cidr`
+#> update: Use `[for o in var.subnets : o.cidr]`
+#> update: Use `{ for k, o in var.subnets : k => o.cidr }` (keeps the keys)
 
 ### An object with an object in it isn't a map
 locals { a = merge({ timeouts = { create = "1m" } }, var.any)[*].name }
