@@ -22,7 +22,7 @@ ENVIRONMENTS: Final = "(environments)"
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
 """They tell a `backend.tfvars` with `bucket = "state"` from an environment such as `backend-prod.tfvars`."""
-_ASSIGNED_NAME: Final = re.compile(r'([\w-]+)"? *[=:]')
+_ASSIGNED_NAME: Final = re.compile(r'(?m)^([ \t]*)\{?"?([\w-]+)"? *[=:]')
 
 Values: TypeAlias = Mapping[str, Declaration]
 """By address, such as `tfvars.zones`."""
@@ -98,9 +98,11 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
 
 def _surely_set(file: TfvarsFile, values: Values) -> AbstractSet[str]:
     """Returns the addresses that a file sets. A half-typed `dev.tfvars` mustn't become a layer of `prod.tfvars`."""
-    if is_unreadable(file.tree):
-        return {tfvars_address(name) for name in _ASSIGNED_NAME.findall(file.tree.text)}
-    return values.keys()
+    if not is_unreadable(file.tree):
+        return values.keys()
+    assigned = _ASSIGNED_NAME.findall(file.tree.text)
+    top_level = min((len(indent) for indent, _ in assigned), default=0)  # Keys inside a value are indented further.
+    return {tfvars_address(name) for indent, name in assigned if len(indent) == top_level}
 
 
 def _differences(one: Values, other: Values) -> frozenset[str]:

@@ -174,6 +174,12 @@ def test_a_half_typed_file_is_no_layer_of_its_like(splat_ls, name, text):
     assert messages(splat_ls) == ["With prod.tfvars, this fails because `var.on` is false"]
 
 
+@pytest.mark.parametrize("tags", ["{ stage = 1 }", "{\n  stage = 1\n}"])
+def test_a_half_typed_layer_stays_one_despite_the_keys_in_its_values(splat_ls, tags):
+    splat_ls.write({"main.tf": SWITCH, "common.tfvars": f"{ON}tags = {tags}\nx", "dev.tfvars": "stage = 2"})
+    assert messages(splat_ls) == []
+
+
 def test_a_value_that_does_not_fit_its_type(splat_ls):
     splat_ls.write({"main.tf": NULL_LIST, "dev.tfvars": "disks = []", "prod.tfvars": "disks = { size = 1 }"})
     assert messages(splat_ls) == ["With prod.tfvars, `var.disks` takes a list, not an object"]
