@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import failures_at
+from splat_ls.diagnose.error_site import error_sites, failures_at
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
@@ -32,7 +32,7 @@ def has_other_reading(before: Context, after: Context) -> bool:
     """Returns whether the replaced node could mean something else than its replacement."""
     return (
         _passes_list_for_one_value(before, after)
-        or _may_read_key(before)
+        or _may_read_key(before, after)
         or _may_lack_key(before, after)
         or _takes_key_of_outer_loop(before, after)
         or _indexes_unknown_type(after)
@@ -64,12 +64,13 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     return False
 
 
-def _may_read_key(before: Context) -> bool:
+def _may_read_key(before: Context, after: Context) -> bool:
     """Returns whether `merge(local.defaults, var.untyped)[*].port` may work, because a caller passes the key `port`."""
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.instances:
-            return not failures_at(before)
+            still_fails = any(after.contains(site.context) for site in error_sites(after.attribute.by_default))
+            return still_fails or not failures_at(before)
     return False
 
 

@@ -228,7 +228,7 @@ variable "backup" {
 }
 locals { a = merge(var.backup, var.any)[*].name }
 
-### Untyped members may have the key, so `--unsafe` needs a plan that fails
+### Untyped members may have the key, so `--unsafe` needs a plan that the fix repairs
 variable "subnets" { type = map(any) }
 locals { a = var.subnets[*].cidr }
 #>           ^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.subnets` is a map, not a list
@@ -245,6 +245,32 @@ locals { a = var.subnets[*].cidr }
 #> unsafe: Use `values(var.subnets)[*].cidr`
 #> update: Use `[for o in var.subnets : o.cidr]`
 #> update: Use `{ for k, o in var.subnets : k => o.cidr }` (keeps the keys)
+
+variable "subnets" {
+  type    = map(any)
+  default = { a = { name = "a" } }
+}
+variable "extra" { default = {} }
+locals { a = merge(var.subnets, var.extra)[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.subnets, var.extra)` is a map, not a list
+#> manual: Use `values(merge(var.subnets, var.extra))[*].cidr`
+#> manual: Use `[for o in merge(var.subnets, var.extra) : o.cidr]`
+#> manual: Use `{ for k, o in merge(var.subnets, var.extra) : k => o.cidr }` (keeps the keys)
+
+### Defaults with a string in them are one object
+variable "defaults" {
+  type    = map(any)
+  default = { zone = "a" }
+}
+variable "overrides" {
+  type    = map(any)
+  default = {}
+}
+locals { a = merge(var.defaults, var.overrides)[*].cidr }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.defaults, var.overrides)` is a map, not a list
+#> manual: Use `values(merge(var.defaults, var.overrides))[*].cidr`
+#> manual: Use `[for o in merge(var.defaults, var.overrides) : o.cidr]`
+#> manual: Use `{ for k, o in merge(var.defaults, var.overrides) : k => o.cidr }` (keeps the keys)
 
 ### An object with an object in it isn't a map
 locals { a = merge({ timeouts = { create = "1m" } }, var.any)[*].name }
