@@ -40,6 +40,7 @@ from splat_ls.syntax.nodes import (
 )
 from splat_ls.text.plurals import is_plural
 from splat_ls.text.span import Span, TextEdit, apply_edits
+from splat_ls.value.failure import FailureKind
 
 ANY_VALUE: Final = "(_)"
 """Code for a value of which nothing is known, so no use of it fails."""
@@ -70,12 +71,10 @@ class Cause:
 def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
-    detectors: list[Callable[[Context], Cause | None]] = [
-        empty_fallback,
-        _swapped_variables,
-        _one_object,
-        _not_expanded,
-    ]
+    detectors: list[Callable[[Context], Cause | None]] = [empty_fallback, _swapped_variables]
+    if site.step or site.failure.kind is not FailureKind.NULL:
+        detectors.append(_one_object)  # If `upper(rule.value.name)` gets null, the block has found its element.
+    detectors.append(_not_expanded)
     expected = site.failure.expected
     if expected is None or not would_parse_strings(site.failure.actual, expected):
         detectors.append(_nested_lists)

@@ -381,3 +381,15 @@ locals {
 #>              ^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> manual: Use `[for o in local.rules : upper(o)]` for the whole call
 }
+
+### A null in an element doesn't make a map one object
+variable "rules" {}
+resource "other_thing" "this" {
+  dynamic "rule" {
+    for_each = var.rules
+    content { name = upper(rule.value.name) }
+#>                         ^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, `rule.value.name` is null
+  }
+}
+#- terraform.tfvars
+rules = { web = { name = null } }
