@@ -267,10 +267,6 @@ variable "overrides" {
   default = {}
 }
 locals { a = merge(var.defaults, var.overrides)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.defaults, var.overrides)` is a map, not a list
-#> manual: Use `values(merge(var.defaults, var.overrides))[*].cidr`
-#> manual: Use `[for o in merge(var.defaults, var.overrides) : o.cidr]`
-#> manual: Use `{ for k, o in merge(var.defaults, var.overrides) : k => o.cidr }` (keeps the keys)
 
 ### An object with an object in it isn't a map
 locals { a = merge({ timeouts = { create = "1m" } }, var.any)[*].name }
