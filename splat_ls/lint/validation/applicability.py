@@ -8,7 +8,7 @@ from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.lint.validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.lint.validation.trial import Trial
-from splat_ls.lint.validation.working_plans import may_change_keys, may_change_outcome
+from splat_ls.lint.validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 
@@ -24,7 +24,7 @@ def judged(fix: Fix, trial: Trial) -> Fix:
         fix = replace(fix, remark="changes the keys" if before.is_for_each else remark or "may change the keys")
     if not fix.applicability.is_automatic:
         return fix
-    if has_side_effects(before, after) or has_other_reading(before, after):
+    if has_side_effects(before, after) or has_other_reading(before, after) or breaks_default_plan(before, after):
         return replace(fix, applicability=Applicability.MANUAL)
     may_change_plan = changes_keys or may_change_outcome(before, after) or may_hide_missing_instance(before, after)
     if may_change_plan or guesses_shape(before, after):

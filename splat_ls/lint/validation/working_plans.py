@@ -49,6 +49,18 @@ def may_change_outcome(before: Context, after: Context) -> bool:
     return not all(_needs_fix(use, after.module) for use in final_uses(before))
 
 
+def breaks_default_plan(before: Context, after: Context) -> bool:
+    """Returns whether a fix stops a plan that works today.
+
+    Validation lets that pass if a placeholder is to blame. But `x[*].id[0]` works while `x` is empty, unlike `x[0].id`.
+    """
+    return _surely_fails(after.attribute.by_default) and not _surely_fails(before.attribute.by_default)
+
+
+def _surely_fails(attribute: AttributeContext) -> bool:
+    return any(failure.is_certain for failure in attribute.failures)
+
+
 def _decides_instances(use: Context, origin: Context) -> bool:
     """Returns whether a final use of `origin` is a `count`, a `for_each`, or an argument that leads to one."""
     repetition = repetition_of(use.placed)

@@ -107,6 +107,16 @@ locals { a = element(var.v[*].id, 0) }
 #> unsafe: Use `values(var.v)[*].id`
 #> update: Use `[for o in var.v : o.id]`
 
+### But `--unsafe` doesn't break a plan that works with it
+variable "v" {
+  type    = list(object({ id = string }))
+  default = []
+}
+locals { a = var.v[*].id[0] }
+#>           ^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `id`, not to the list
+#> manual: Use `var.v[0].id`
+#> manual: Use `(var.v[*].id)[0]`
+
 ### Text is no placeholder for a number if a splat has picked it
 variable "v" { default = [{ name = "a", port = 80 }] }
 locals { a = one(var.v[*].name) + 1 }
