@@ -13,8 +13,8 @@ import click
 from splat_ls.cli.expression import Snippet
 from splat_ls.cli.linter import CODES
 from splat_ls.cli.report import shown_path
-from splat_ls.diagnose.messages import describe
-from splat_ls.diagnose.phrases import as_clause
+from splat_ls.failures.messages import describe
+from splat_ls.failures.phrases import as_clause
 from splat_ls.fixes.replace import replace_node
 from splat_ls.ide.explain.explanation import Explanation, explain
 from splat_ls.ide.explain.mistake import failures_in

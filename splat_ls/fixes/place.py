@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.fixes.replace import WITHOUT_BRACKETS
 from splat_ls.semantic.context import Context

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from functools import partial
 
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.map_keys import skipped_key
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.map_keys import skipped_key
 from splat_ls.fixes.fix import Fix, alternative, guess, manual, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import replace_node, with_replaced

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.diagnose.call_path import CallStep
-from splat_ls.diagnose.phrases import as_code
-from splat_ls.diagnose.unknown_instances import UnknownInstances, left_unknown_by
+from splat_ls.failures.phrases import as_code
 from splat_ls.lint.rule import Violation
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.worlds.call_path import CallStep
+from splat_ls.worlds.unknown_instances import UnknownInstances, left_unknown_by
 
 
 def unknown_count_in_call(argument: AttributeContext) -> Iterator[Violation]:

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
+from splat_ls.failures.error_site import ErrorKind, ErrorSite
+from splat_ls.lint.reported import Reported
 from splat_ls.lint.rule import Topic, Violation
-from splat_ls.lint.worlds import Reported
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals

@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import replace
 from typing import TypeAlias
 
-from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.lint.finding import Finding, Placed
 from splat_ls.lint.settings import Severity

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from splat_ls.diagnose.phrases import as_clause, as_code
+from splat_ls.failures.phrases import as_clause, as_code
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.lint.attribute_checker import WITHOUT_FIXES, check_guarded, is_trivial
 from splat_ls.lint.finding import Finding, Placed
 from splat_ls.lint.rule import Rule

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from splat_ls.diagnose.value_source import tfvars_files
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.nodes import AttributeStep, Expression, Literal, ObjectItem, key_name, walk
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.worlds.value_source import tfvars_files
 
 _OWN_NAMES: Final = frozenset({"key", "value", "index", "", ", "})
 """What fixes write themselves: `each.key`, `disk.value`, `count.index`, and the separators of `join`."""

@@ -7,10 +7,10 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from splat_ls.diagnose.causes import ANY_VALUE
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.shared_cause import SharedCause, cause_at
-from splat_ls.diagnose.type_errors import is_repaired_by
+from splat_ls.failures.causes import ANY_VALUE
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.shared_cause import SharedCause, cause_at
+from splat_ls.failures.type_errors import is_repaired_by
 from splat_ls.lint.rule import Rule
 from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute

@@ -4,8 +4,8 @@ from collections.abc import Hashable, Iterator
 from dataclasses import replace
 from typing import Final
 
-from splat_ls.diagnose.phrases import as_code
-from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.failures.phrases import as_code
+from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import similar_attribute

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.ide.explain.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.explain.wording import elements, public_length
 from splat_ls.intent.switches import has_at_most_one

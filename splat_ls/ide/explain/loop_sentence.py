@@ -9,7 +9,7 @@ from functools import cached_property
 from itertools import pairwise
 from typing import Final
 
-from splat_ls.diagnose.phrases import short_code
+from splat_ls.failures.phrases import short_code
 from splat_ls.ide.explain.element_origin import nonempty_branch
 from splat_ls.ide.explain.wording import (
     each_element_of,

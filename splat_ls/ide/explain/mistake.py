@@ -6,11 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.messages import describe
-from splat_ls.diagnose.phrases import as_clause, as_code
-from splat_ls.diagnose.value_policy import may_splat_null
 from splat_ls.evaluate.inference import Expectation, infer
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.messages import describe
+from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.fixes.fix import Fix
 from splat_ls.ide.explain.plans import Plans, first_environment
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
@@ -33,6 +32,7 @@ from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
+from splat_ls.worlds.value_policy import may_splat_null
 
 
 @dataclass(frozen=True, slots=True)

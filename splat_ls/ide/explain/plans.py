@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple, TypeAlias
 
-from splat_ls.diagnose.value_source import tfvars_files
 from splat_ls.evaluate.evaluate import evaluate, new_state
 from splat_ls.evaluate.loops import body_scope
 from splat_ls.ide.explain.value_table import Cell, Listing, Words
@@ -24,6 +23,7 @@ from splat_ls.value.scope import Scope
 from splat_ls.value.state import MAX_STEPS
 from splat_ls.value.type import UNKNOWN_TYPE
 from splat_ls.value.value import Tristate, Value, unknown_value
+from splat_ls.worlds.value_source import tfvars_files
 
 View: TypeAlias = Callable[[Value], "Cell | None"]
 """Returns what there is to show of a value, None if that's nothing."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.ide.explain.wording import capitalized, elements, of_path, ordinal, public_length
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.semantic.splats import Splat

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.ide.explain.shape import type_of
 from splat_ls.intent.switches import is_switch
 from splat_ls.semantic.context import Context

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.failures.error_site import error_sites, failures_at
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.absence import missing_instance
-from splat_ls.diagnose.error_site import error_sites, failures_at
+from splat_ls.failures.absence import missing_instance
+from splat_ls.failures.error_site import error_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch

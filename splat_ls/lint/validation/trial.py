@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
-from splat_ls.diagnose.causes import ANY_VALUE
+from splat_ls.failures.causes import ANY_VALUE
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.semantic.context import AttributeContext, Context

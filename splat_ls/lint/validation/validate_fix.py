@@ -14,12 +14,9 @@ from enum import Enum
 from itertools import islice
 from typing import Final, NamedTuple
 
-from splat_ls.diagnose.call_failures import Evidence, failures_in_call
-from splat_ls.diagnose.default_errors import recurrence_without
-from splat_ls.diagnose.error_site import ErrorSite, error_sites
-from splat_ls.diagnose.phrases import attribute_name
-from splat_ls.diagnose.type_errors import is_intended
-from splat_ls.diagnose.value_policy import placeholders_for_fixes
+from splat_ls.failures.error_site import ErrorSite, error_sites
+from splat_ls.failures.phrases import attribute_name
+from splat_ls.failures.type_errors import is_intended
 from splat_ls.fixes.fix import Applicability, CauseFix, Fix
 from splat_ls.fixes.place import with_place
 from splat_ls.lint.rule import Rule, Violation
@@ -37,6 +34,9 @@ from splat_ls.syntax.nodes import For, IndexStep, Traversal, has_splat
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
+from splat_ls.worlds.call_failures import Evidence, failures_in_call
+from splat_ls.worlds.default_errors import recurrence_without
+from splat_ls.worlds.value_policy import placeholders_for_fixes
 
 MAX_FIXES: Final = 5
 

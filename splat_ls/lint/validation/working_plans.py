@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.diagnose.error_site import ErrorSite, error_sites, failures_at
+from splat_ls.failures.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.lint.validation.trial import flattens
 from splat_ls.module.declaration import Repetition
 from splat_ls.module.module import Module

@@ -5,10 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from splat_ls.diagnose.absence import is_absence, is_switched_off
-from splat_ls.diagnose.call_failures import Evidence, InnerFailure
-from splat_ls.diagnose.call_path import InnerAttribute
-from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.failures.absence import is_absence, is_switched_off
+from splat_ls.failures.error_site import ErrorSite
 from splat_ls.module.module import Module
 from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
@@ -18,6 +16,8 @@ from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
+from splat_ls.worlds.call_failures import Evidence, InnerFailure
+from splat_ls.worlds.call_path import InnerAttribute
 
 _MAX_ENTRIES: Final = 100
 """In a longer argument, no entry is named. Each takes an evaluation."""

@@ -8,9 +8,8 @@ from enum import Enum
 from functools import partial
 from typing import Final
 
-from splat_ls.diagnose.call_path import CallStep, InnerAttribute
-from splat_ls.diagnose.error_site import ErrorSite, error_sites
-from splat_ls.diagnose.type_errors import is_assertion, is_intended
+from splat_ls.failures.error_site import ErrorSite, error_sites
+from splat_ls.failures.type_errors import is_assertion, is_intended
 from splat_ls.module.declaration import called_name, is_constant, owner_address
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks
@@ -20,6 +19,7 @@ from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.syntax.literals import is_literal
 from splat_ls.value.failure import Failure, FailureKind, Stops
 from splat_ls.value.value import Tristate
+from splat_ls.worlds.call_path import CallStep, InnerAttribute
 
 _EVALUATED_BLOCKS: Final = frozenset(
     {"check", "data", "ephemeral", "locals", "module", "output", "resource", "variable"}

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from splat_ls.diagnose.absence import is_absence
-from splat_ls.diagnose.blame import culprits
-from splat_ls.diagnose.call_failures import Evidence, InnerFailure, failures_in_call
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.value_policy import counts, placeholders
+from splat_ls.failures.absence import is_absence
+from splat_ls.failures.error_site import ErrorSite
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, attributes_in
+from splat_ls.worlds.blame import culprits
+from splat_ls.worlds.call_failures import Evidence, InnerFailure, failures_in_call
+from splat_ls.worlds.value_policy import counts, placeholders
 
 
 @dataclass(frozen=True, slots=True)

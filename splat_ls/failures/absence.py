@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import ErrorSite
+from splat_ls.failures.error_site import ErrorSite
 from splat_ls.semantic.references import BlockReference, block_reference
 from splat_ls.value.failure import FailureKind
 

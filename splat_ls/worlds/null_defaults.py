@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.shared_cause import SharedCause
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import canonical, resolved_path
 from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.diagnose.error_site import ErrorSite, error_sites
+from splat_ls.failures.error_site import ErrorSite, error_sites
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import is_other_short_word
 from splat_ls.module.module import Module

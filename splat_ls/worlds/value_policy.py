@@ -16,9 +16,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
 
-from splat_ls.diagnose.absence import is_switched_off
-from splat_ls.diagnose.error_site import ErrorSite, failures_at
 from splat_ls.evaluate.evaluate import evaluate
+from splat_ls.failures.absence import is_switched_off
+from splat_ls.failures.error_site import ErrorSite, failures_at
 from splat_ls.module.declaration import Declaration, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.module.variables import fitting_value

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from splat_ls.diagnose.call_failures import Evidence
-from splat_ls.diagnose.call_path import CallStep, InnerAttribute
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.value.value import Tristate
+from splat_ls.worlds.call_failures import Evidence
+from splat_ls.worlds.call_path import CallStep, InnerAttribute
 
 
 class UnknownInstances(NamedTuple):

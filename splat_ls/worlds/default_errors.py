@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from collections.abc import Set as AbstractSet
 
-from splat_ls.diagnose.error_site import ErrorSite, error_sites
-from splat_ls.diagnose.type_errors import is_assertion, is_intended
-from splat_ls.diagnose.value_policy import counts, is_unmade_choice, placeholders
+from splat_ls.failures.error_site import ErrorSite, error_sites
+from splat_ls.failures.type_errors import is_assertion, is_intended
 from splat_ls.module.declaration import owner_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure
 from splat_ls.value.value import Tristate
+from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
 
 
 def default_errors(attribute: AttributeContext) -> Iterator[ErrorSite]:

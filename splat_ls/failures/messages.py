@@ -5,10 +5,10 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import Final, NamedTuple
 
-from splat_ls.diagnose.error_site import ErrorKind, ErrorSite
-from splat_ls.diagnose.map_keys import skipped_key
-from splat_ls.diagnose.phrases import as_clause, as_code, short_code
-from splat_ls.diagnose.type_words import (
+from splat_ls.failures.error_site import ErrorKind, ErrorSite
+from splat_ls.failures.map_keys import skipped_key
+from splat_ls.failures.phrases import as_clause, as_code, short_code
+from splat_ls.failures.type_words import (
     a_kind,
     contrast,
     innermost_difference,

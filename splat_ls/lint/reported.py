@@ -13,21 +13,21 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from splat_ls.diagnose.absence import is_absence
-from splat_ls.diagnose.blame import failing_entry
-from splat_ls.diagnose.call_failures import InnerFailure
-from splat_ls.diagnose.call_problems import CallProblem, is_wrong_splat_for_any_input, without_placeholders
-from splat_ls.diagnose.default_errors import deciding_variables
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.phrases import as_clause, as_code
-from splat_ls.diagnose.shared_cause import cause_in_variables
-from splat_ls.diagnose.value_policy import is_written
-from splat_ls.diagnose.value_source import reads_only_defaults, tfvars_files
+from splat_ls.failures.absence import is_absence
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.phrases import as_clause, as_code
+from splat_ls.failures.shared_cause import cause_in_variables
 from splat_ls.lint.rule import Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.worlds.blame import failing_entry
+from splat_ls.worlds.call_failures import InnerFailure
+from splat_ls.worlds.call_problems import CallProblem, is_wrong_splat_for_any_input, without_placeholders
+from splat_ls.worlds.default_errors import deciding_variables
+from splat_ls.worlds.value_policy import is_written
+from splat_ls.worlds.value_source import reads_only_defaults, tfvars_files
 
 
 @dataclass(frozen=True, slots=True)

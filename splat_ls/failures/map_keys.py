@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from splat_ls.diagnose.error_site import ErrorSite
-from splat_ls.diagnose.type_errors import is_declared
 from splat_ls.evaluate.evaluate import apply_steps
+from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.type_errors import is_declared
 from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.typos import attribute_names
 from splat_ls.semantic.references import prefix

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.value.convert import Fit, fit, missing_attribute
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.value.unify import unify

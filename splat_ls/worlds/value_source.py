@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import PurePath
 from typing import Final
 
-from splat_ls.diagnose.phrases import as_code
+from splat_ls.failures.phrases import as_code
 from splat_ls.module.declaration import tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext

@@ -11,9 +11,9 @@ from enum import Enum
 from itertools import islice
 from typing import Final
 
-from splat_ls.diagnose.error_site import ErrorKind, ErrorSite, error_sites
-from splat_ls.diagnose.phrases import as_code
-from splat_ls.diagnose.type_errors import is_repaired_by, would_parse_strings
+from splat_ls.failures.error_site import ErrorKind, ErrorSite, error_sites
+from splat_ls.failures.phrases import as_code
+from splat_ls.failures.type_errors import is_repaired_by, would_parse_strings
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.nesting import list_items
 from splat_ls.intent.single_objects import is_one_object

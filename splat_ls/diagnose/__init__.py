@@ -1,1 +1,0 @@
-"""Failures, their causes and their messages."""
