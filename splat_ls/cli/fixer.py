@@ -14,7 +14,7 @@ from splat_ls.cli.parallel import with_progress
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report
 from splat_ls.fixes.fix import Fix, compatible
-from splat_ls.module.file_names import module_folder
+from splat_ls.sources.file_names import module_folder
 from splat_ls.text.span import apply_edits
 from splat_ls.workspace.call_graph import descendants
 

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from enum import Enum
 
 from splat_ls.intent.typos import attribute_names, is_typo
-from splat_ls.module.declaration import Declaration
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.references import whole_block
 from splat_ls.semantic.splats import Splat, splats
+from splat_ls.sources.declaration import Declaration
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Node, Step, Traversal, children, unwrap
 from splat_ls.text.span import RelOffset

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from splat_ls.failures.error_site import ErrorSite
-from splat_ls.module.declaration import owner_address
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import address_length, prefix, whole_block
+from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Traversal, walk
 
 

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
-from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import direct_uses, parameter_for
 from splat_ls.semantic.references import BlockReference
 from splat_ls.semantic.splats import Splat, plain_splat
+from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, Traversal, Tuple, Unary
 from splat_ls.value.value import Tristate
 

@@ -8,11 +8,11 @@ from splat_ls.fixes.fix import Fix, for_update, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.instance_keys import is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.module.declaration import Repetition
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.references import canonical, exact_address, indexed_list, whole_block
 from splat_ls.semantic.splats import Splat, plain_splat
+from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tuple, children, unwrap
 
 

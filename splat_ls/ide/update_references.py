@@ -17,13 +17,13 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Topic, Violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import valid_fixes
-from splat_ls.module.declaration import Declaration, Repetition, block_address
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import dependents, final_uses, is_kept_by_consumer, is_opaque, variable_uses
 from splat_ls.semantic.references import number_of, whole_block
+from splat_ls.sources.declaration import Declaration, Repetition, block_address
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import Binary, Call, For, Keyword, TemplateFor, Traversal

@@ -7,13 +7,13 @@ from typing import Final
 
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.switches import is_0_or_1, is_on
-from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import Iteration, argument_context, iterations, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, prefix, whole_block
+from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.site import splat_sites, step_name
 from splat_ls.syntax.items import attributes_in

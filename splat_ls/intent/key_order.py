@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from splat_ls.functions.arguments import formats_number
 from splat_ls.functions.sequences import ARRAYS
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
@@ -16,6 +15,7 @@ from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, key_steps, parameter_for, readers_in_child
 from splat_ls.semantic.references import exact_address, indexed_list
 from splat_ls.semantic.splats import splats
+from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.render import before_splat, one_line
 from splat_ls.syntax.nodes import (

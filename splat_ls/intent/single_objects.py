@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from splat_ls.intent.typos import attribute_names
-from splat_ls.module.declaration import called_name
 from splat_ls.module.expected_type import expectation
 from splat_ls.schemas.table import argument_type
 from splat_ls.semantic.context import Context
+from splat_ls.sources.declaration import called_name
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.syntax.nodes import For, Object
 from splat_ls.value.convert import Fit, fit

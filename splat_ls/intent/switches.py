@@ -6,13 +6,13 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import Iteration
 from splat_ls.semantic.optional_collections import OptionalCollection, optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, whole_block
 from splat_ls.semantic.splats import Splat
+from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from splat_ls.failures.phrases import as_code
 from splat_ls.lint.rule import Violation
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.declaration import Repetition
 from splat_ls.worlds.call_path import CallStep
 from splat_ls.worlds.unknown_instances import UnknownInstances, left_unknown_by
 

@@ -15,8 +15,8 @@ from splat_ls.lint.rule import Category, Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
 from splat_ls.module.module import Module
-from splat_ls.module.queries import ANY_EDIT
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.queries import ANY_EDIT
 
 
 def in_each_environment(

@@ -12,12 +12,12 @@ from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.shared_cause import SharedCause, cause_at
 from splat_ls.failures.type_errors import is_repaired_by
 from splat_ls.lint.rule import Rule
-from splat_ls.module.file_names import local_path
 from splat_ls.module.locations import defining_attribute
 from splat_ls.module.module import Module
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import upstream
+from splat_ls.sources.file_names import local_path
 from splat_ls.syntax.nodes import Binary
 from splat_ls.text.span import Span
 

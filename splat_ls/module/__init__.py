@@ -1,1 +1,1 @@
-"""Modules: declarations, name resolution and cached inference."""
+"""Modules: name resolution, the values of variables, and cached inference."""

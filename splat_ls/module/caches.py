@@ -8,9 +8,9 @@ from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias, cast
 from weakref import WeakValueDictionary
 
-from splat_ls.module.environments import ENVIRONMENTS
-from splat_ls.module.queries import QueryCache
 from splat_ls.module.shared_calls import SharedCalls
+from splat_ls.sources.environments import ENVIRONMENTS
+from splat_ls.sources.queries import QueryCache
 
 DEFAULTS: Final = "(defaults)"
 """A dependency of each result that may differ by default. A plan reuses all other results."""

@@ -12,9 +12,9 @@ from itertools import islice
 from typing import Final, TypeAlias
 
 from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, has_instances, repeated
 from splat_ls.module.resolve import Resolver, iterator_name, look_up, repeating_blocks, repetition_arguments
+from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.syntax.nodes import Node, mentions
 from splat_ls.value.scope import Scope

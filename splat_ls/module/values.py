@@ -5,10 +5,10 @@ from __future__ import annotations
 from functools import partial
 
 from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.module.declaration import Declaration
 from splat_ls.module.instances import ANY_OBJECT, exported, repeated, resource_instance
 from splat_ls.module.resolve import Resolver
 from splat_ls.module.variables import fitting_value
+from splat_ls.sources.declaration import Declaration
 from splat_ls.value.scope import Scope
 from splat_ls.value.value import Value, object_value, unknown_value
 

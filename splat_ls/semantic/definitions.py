@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from splat_ls.module.declaration import Declaration
-from splat_ls.module.file_names import is_linted
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_name, repeating_blocks
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import defining_local, local_of
+from splat_ls.sources.declaration import Declaration
+from splat_ls.sources.file_names import is_linted
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, children
 

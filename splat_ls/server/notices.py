@@ -9,7 +9,7 @@ from collections.abc import Callable
 from lsprotocol import types
 
 from splat_ls.lint.attribute_checker import Unchecked
-from splat_ls.module.data_tree import ReadError
+from splat_ls.sources.data_tree import ReadError
 from splat_ls.text.document import Document
 from splat_ls.text.markup import visible
 

@@ -13,8 +13,8 @@ from dataclasses import dataclass, replace
 from pathlib import PurePath
 from typing import Final
 
-from splat_ls.module.file_names import local_path
-from splat_ls.module.module_index import ModuleCall
+from splat_ls.sources.file_names import local_path
+from splat_ls.sources.module_index import ModuleCall
 from splat_ls.workspace.files import Unreadable, file_key, read_text
 from splat_ls.workspace.module_sources import allows_version, is_same_source
 

@@ -10,11 +10,11 @@ from typing import Final
 
 from splat_ls.failures.error_site import ErrorSite, error_sites
 from splat_ls.failures.type_errors import is_assertion, is_intended
-from splat_ls.module.declaration import called_name, is_constant, owner_address
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks
-from splat_ls.module.sources import Sources
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.declaration import called_name, is_constant, owner_address
+from splat_ls.sources.sources import Sources
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.syntax.literals import is_literal
 from splat_ls.value.failure import Failure, FailureKind, Stops

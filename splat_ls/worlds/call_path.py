@@ -6,12 +6,12 @@ from collections.abc import Callable, Hashable
 from dataclasses import dataclass, replace
 from typing import NamedTuple, TypeVar
 
-from splat_ls.module.declaration import owner_address
 from splat_ls.module.known_instances import InstanceKeys
 from splat_ls.module.locations import FailingCode
 from splat_ls.module.module import Module
 from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.syntax.nodes import Node
 

@@ -7,9 +7,9 @@ from collections.abc import Set as AbstractSet
 
 from splat_ls.failures.error_site import ErrorSite, error_sites
 from splat_ls.failures.type_errors import is_assertion, is_intended
-from splat_ls.module.declaration import owner_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure
 from splat_ls.value.value import Tristate

@@ -19,13 +19,13 @@ from enum import IntEnum
 from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.failures.absence import is_switched_off
 from splat_ls.failures.error_site import ErrorSite, failures_at
-from splat_ls.module.declaration import Declaration, tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.module.variables import fitting_value
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.readers import decides_instances
 from splat_ls.semantic.references import local_of, resolved_path
 from splat_ls.semantic.splats import Splat
+from splat_ls.sources.declaration import Declaration, tfvars_address
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, IndexStep, Traversal, has_splat, walk
 from splat_ls.value.failure import Failure, FailureKind

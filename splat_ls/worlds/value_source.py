@@ -8,9 +8,9 @@ from pathlib import PurePath
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
-from splat_ls.module.declaration import tfvars_address
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.sources.declaration import tfvars_address
 from splat_ls.value.shown import Detail, may_show, shown
 
 _WIDTH: Final = 20

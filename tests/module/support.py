@@ -6,10 +6,10 @@ import posixpath
 from collections.abc import Mapping
 from functools import cache, partial
 
-from splat_ls.module.environments import TfvarsFile
-from splat_ls.module.file_names import Tool, declaring_files, local_path
 from splat_ls.module.module import Module
-from splat_ls.module.parse_file import parse_file, parse_tfvars
+from splat_ls.sources.environments import TfvarsFile
+from splat_ls.sources.file_names import Tool, declaring_files, local_path
+from splat_ls.sources.parse_file import parse_file, parse_tfvars
 
 
 def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Tool.EITHER) -> Module:

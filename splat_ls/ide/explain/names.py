@@ -10,10 +10,10 @@ from splat_ls.ide.explain.plans import ends_up_secret
 from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.explain.shape import is_computed, shape_of, values_of
 from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import binding_iteration, local_value
+from splat_ls.sources.declaration import Repetition
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import Traversal, Variable, has_splat

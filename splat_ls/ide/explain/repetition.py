@@ -10,9 +10,9 @@ from splat_ls.ide.explain.plans import Plans
 from splat_ls.ide.explain.shape import Shape, counted, is_untyped, shape_of
 from splat_ls.ide.explain.value_table import Words
 from splat_ls.ide.explain.wording import capitalized, condition_clause, each_element_of, public_length
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.instances import ANY_OBJECT, repeated
 from splat_ls.semantic.context import Context
+from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Conditional, For, TemplateFor, Traversal, unwrap
 from splat_ls.text.markup import code_span
 from splat_ls.value.outline import Outline

@@ -9,12 +9,12 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
 from splat_ls.ide.explain.value_table import Cell, Words
 from splat_ls.intent.typos import attribute_names
-from splat_ls.module.declaration import tfvars_address
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import local_value, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import exact_address, whole_block
 from splat_ls.semantic.splats import plain_splat
+from splat_ls.sources.declaration import tfvars_address
 from splat_ls.syntax.nodes import (
     Binary,
     Call,

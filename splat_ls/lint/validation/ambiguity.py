@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from splat_ls.failures.error_site import error_sites, failures_at
 from splat_ls.lint.validation.trial import changes_shape
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import evaluated_splats, plain_splat, splats
+from splat_ls.sources.declaration import Repetition
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import (
     AttributeStep,

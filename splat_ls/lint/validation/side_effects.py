@@ -8,7 +8,6 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch
 from splat_ls.lint.validation.trial import changes_shape, flattens
-from splat_ls.module.declaration import Declaration, Repetition
 from splat_ls.module.resolve import REPEATED_BLOCKS
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import (
@@ -19,6 +18,7 @@ from splat_ls.semantic.readers import (
 )
 from splat_ls.semantic.references import block_reference, whole_block
 from splat_ls.semantic.splats import evaluated_splats
+from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.syntax.nodes import (
     Call,
     Conditional,

@@ -24,11 +24,11 @@ from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.applicability import judged
 from splat_ls.lint.validation.trial import Trial, try_fix
 from splat_ls.lint.violations import recognized
-from splat_ls.module.declaration import Repetition, owner_address
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import affected_attributes
 from splat_ls.semantic.references import prefix
+from splat_ls.sources.declaration import Repetition, owner_address
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import For, IndexStep, Traversal, has_splat
 from splat_ls.value.failure import FailureKind

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 from splat_ls.failures.error_site import ErrorSite, error_sites, failures_at
 from splat_ls.lint.validation.trial import flattens
-from splat_ls.module.declaration import Repetition
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.readers import final_uses, iterator_uses, readers_in_child
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import splats
+from splat_ls.sources.declaration import Repetition
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, For, ObjectItem, Tuple
 from splat_ls.value.failure import Demand, Stops

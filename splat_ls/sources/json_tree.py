@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
-from splat_ls.module.data_tree import ReadError
-from splat_ls.module.declaration import LABELS, VALUES
+from splat_ls.sources.data_tree import ReadError
+from splat_ls.sources.declaration import LABELS, VALUES
 from splat_ls.syntax import nodes
 from splat_ls.syntax.items import Attribute, Block, Body
 from splat_ls.syntax.nodes import Expression

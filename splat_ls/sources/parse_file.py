@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
-from splat_ls.module.data_tree import DataTree
-from splat_ls.module.file_names import is_tfvars
-from splat_ls.module.json_tree import json_blocks, json_values
-from splat_ls.module.tfvars import hcl_values
+from splat_ls.sources.data_tree import DataTree
+from splat_ls.sources.file_names import is_tfvars
+from splat_ls.sources.json_tree import json_blocks, json_values
+from splat_ls.sources.tfvars import hcl_values
 from splat_ls.syntax.tree import Tree
 
 

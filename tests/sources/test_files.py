@@ -6,8 +6,8 @@ from collections.abc import Mapping
 
 import pytest
 
-from splat_ls.module.declaration import Repetition
-from splat_ls.module.file_names import Tool, tool_of
+from splat_ls.sources.declaration import Repetition
+from splat_ls.sources.file_names import Tool, tool_of
 from tests.module.support import module_of
 
 

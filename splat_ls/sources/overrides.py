@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 
-from splat_ls.module.declaration import Declaration, nested_blocks
-from splat_ls.module.file_names import is_override
+from splat_ls.sources.declaration import Declaration, nested_blocks
+from splat_ls.sources.file_names import is_override
 from splat_ls.syntax.items import Block, PlacedAttribute
 
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from splat_ls.module.module_index import ModuleCall
+from splat_ls.sources.module_index import ModuleCall
 from tests.module.support import module_of
 from tests.rules.support import findings_of
 

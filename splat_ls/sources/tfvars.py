@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from splat_ls.module.data_tree import ReadError
-from splat_ls.module.declaration import VALUES
+from splat_ls.sources.data_tree import ReadError
+from splat_ls.sources.declaration import VALUES
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.nodes import Traversal, Variable

@@ -10,8 +10,8 @@ from functools import cached_property
 from itertools import islice
 from typing import Final, NamedTuple, TypeAlias
 
-from splat_ls.module.data_tree import is_unreadable
-from splat_ls.module.declaration import Declaration, declarations, tfvars_address, unknown_tfvars_value
+from splat_ls.sources.data_tree import is_unreadable
+from splat_ls.sources.declaration import Declaration, declarations, tfvars_address, unknown_tfvars_value
 from splat_ls.syntax.tree import Tree
 
 MAX_ENVIRONMENTS: Final = 50

@@ -6,7 +6,7 @@ import operator
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from splat_ls.module.data_tree import may_declare_more
+from splat_ls.sources.data_tree import may_declare_more
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.tree import Tree

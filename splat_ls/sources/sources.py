@@ -7,12 +7,12 @@ from functools import cached_property
 from typing import Generic, Protocol, TypeAlias, TypeVar
 from weakref import WeakKeyDictionary
 
-from splat_ls.module.declaration import VALUES
-from splat_ls.module.environments import Environments, TfvarsFile
-from splat_ls.module.file_names import Tool, is_module_file
-from splat_ls.module.interface import Interface
-from splat_ls.module.module_index import ModuleCall, ModuleIndex
-from splat_ls.module.queries import ANY_EDIT
+from splat_ls.sources.declaration import VALUES
+from splat_ls.sources.environments import Environments, TfvarsFile
+from splat_ls.sources.file_names import Tool, is_module_file
+from splat_ls.sources.interface import Interface
+from splat_ls.sources.module_index import ModuleCall, ModuleIndex
+from splat_ls.sources.queries import ANY_EDIT
 from splat_ls.syntax.tree import Tree
 
 Files: TypeAlias = Callable[[], Mapping[str, Tree]]

@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from typing import Final
 
 from splat_ls.evaluate.type_constraint import value_of_type
-from splat_ls.module.file_names import is_lock_file, is_override
+from splat_ls.sources.file_names import is_lock_file, is_override
 from splat_ls.syntax.items import Attribute, Block, Body, PlacedAttribute, Section
 from splat_ls.syntax.nodes import Expression
 from splat_ls.text.span import RelOffset, Span

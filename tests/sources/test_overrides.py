@@ -2,7 +2,7 @@
 
 import pytest
 
-from splat_ls.module.file_names import is_linted
+from splat_ls.sources.file_names import is_linted
 from tests.rules.support import codes
 
 NONE = 'resource "terraform_data" "none" { count = 0 }\n'

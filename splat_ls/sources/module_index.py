@@ -9,8 +9,8 @@ from functools import cached_property
 from typing import Final, NamedTuple
 
 from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.module.data_tree import holds_values, is_unreadable, may_declare_more
-from splat_ls.module.declaration import (
+from splat_ls.sources.data_tree import holds_values, is_unreadable, may_declare_more
+from splat_ls.sources.declaration import (
     LABELS,
     VALUES,
     Declaration,
@@ -20,8 +20,8 @@ from splat_ls.module.declaration import (
     tfvars_address,
     unknown_tfvars_value,
 )
-from splat_ls.module.file_names import Tool, declaring_files, is_linted, is_module_file, is_override
-from splat_ls.module.json_tree import key_span
+from splat_ls.sources.file_names import Tool, declaring_files, is_linted, is_module_file, is_override
+from splat_ls.sources.json_tree import key_span
 from splat_ls.syntax.identifiers import NAME, PART
 from splat_ls.syntax.items import PlacedAttribute, Section, attributes_in
 from splat_ls.syntax.nodes import Expression
