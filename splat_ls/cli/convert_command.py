@@ -8,8 +8,8 @@ from typing import Final
 import click
 
 from splat_ls.cli.expression import Snippet
+from splat_ls.conversions.conversions import Refusal, convert_to_for, convert_to_legacy, convert_to_splat
 from splat_ls.fixes.layout import formatted
-from splat_ls.refactor.conversions import Refusal, convert_to_for, convert_to_legacy, convert_to_splat
 
 _FORMS: Final = {"for": "a `for` expression", "splat": "a splat", "legacy": "a legacy splat"}
 _CONVERSIONS: Final = {"for": convert_to_for, "splat": convert_to_splat, "legacy": convert_to_legacy}

@@ -11,7 +11,7 @@ import pytest
 from splat_ls.syntax.items import is_invalid
 from splat_ls.syntax.nodes import Traversal, walk
 from splat_ls.syntax.parser import parse_expression
-from tests.refactor.support import rewrites
+from tests.conversions.support import rewrites
 from tests.support.engine import SEED
 from tests.support.hosts import FILES, inputs
 from tests.support.terraform import outputs, write

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from splat_ls.conversions.type_change import TypeChange, find_observer
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import replace_node
-from splat_ls.refactor.type_change import TypeChange, find_observer
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.refactor.support import rewrites
+from tests.conversions.support import rewrites
 from tests.support.hosts import FILES
 
 LOCAL = "locals {\n  x = %s\n}\n"

@@ -6,8 +6,8 @@ import pytest
 
 from splat_ls.ide.code_actions import REWRITE, actions
 from splat_ls.text.span import Span
+from tests.conversions.support import rewrites
 from tests.module.support import module_of
-from tests.refactor.support import rewrites
 from tests.support.terraform import outputs, write
 
 SWITCH = """
