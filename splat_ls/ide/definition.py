@@ -5,12 +5,12 @@ Terraform's own language servers answer for plain references, such as `var.host.
 
 from __future__ import annotations
 
+from splat_ls.ide.attribute_keys import Key, Output, defining_keys
 from splat_ls.ide.cursor import contexts_at, declared_variables, is_bare_key, is_plain_reference
+from splat_ls.ide.value_path import path_through
 from splat_ls.module.locations import locate, locate_node
 from splat_ls.module.module import Module
-from splat_ls.semantic.attribute_keys import Key, Output, defining_keys
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.value_path import path_through
 from splat_ls.syntax.nodes import AttributeStep, Traversal, Variable
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span

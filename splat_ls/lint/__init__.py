@@ -1,1 +1,1 @@
-"""The lint engine: rules, findings, fix validation, caching and suppression."""
+"""The lint engine: rules, findings, fix validation and suppression."""

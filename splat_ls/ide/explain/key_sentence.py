@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Hashable
 
 from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.ide.attribute_keys import Key, defining_keys
 from splat_ls.ide.explain.element_origin import nonempty_branch
 from splat_ls.ide.explain.wording import each_element_of, key_noun, quoted_code
-from splat_ls.semantic.attribute_keys import Key, defining_keys
+from splat_ls.ide.value_path import path_through
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
-from splat_ls.semantic.value_path import path_through
 from splat_ls.syntax.nodes import Call, For, Template, Traversal, Variable
 
 

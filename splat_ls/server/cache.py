@@ -15,11 +15,11 @@ from splat_ls.lint.attribute_checker import FOR_MESSAGES, Fixes, Unchecked, Want
 from splat_ls.lint.checker import attribute_of, same_finding, shown
 from splat_ls.lint.each_environment import environments_to_check
 from splat_ls.lint.finding import Finding, Placed
-from splat_ls.lint.forecast import Forecast
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings
 from splat_ls.lint.validation.validate_fix import Depth
 from splat_ls.module.module import Module
+from splat_ls.server.forecast import Forecast
 from splat_ls.sources.environments import ENVIRONMENTS
 from splat_ls.sources.queries import ANY_EDIT
 from splat_ls.syntax.items import PlacedAttribute, Section

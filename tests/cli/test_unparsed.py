@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.lint.unparsed import unparsed_splats
+from splat_ls.cli.unparsed import unparsed_splats
 from splat_ls.syntax.tree import Tree
 
 

@@ -11,10 +11,10 @@ from itertools import islice
 from typing import Final, NamedTuple, TypeAlias
 
 from splat_ls.functions.signatures import Trait, has_trait
+from splat_ls.ide.value_path import ANY, ValuePath, Wildcard, from_key, in_element, in_entry, path_through
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import argument_context, binding_iteration
-from splat_ls.semantic.value_path import ANY, ValuePath, Wildcard, from_key, in_element, in_entry, path_through
 from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.syntax.nodes import (
     Call,

@@ -11,12 +11,12 @@ import pytest
 
 from splat_ls.evaluate.inference import infer
 from splat_ls.ide.hover import hover
-from splat_ls.lint.cache import FindingCache
 from splat_ls.lint.checker import check_once, in_file
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.module.locations import locate
 from splat_ls.rules import RULES
+from splat_ls.server.cache import FindingCache
 from splat_ls.text.span import Span, TextEdit, apply_edits, difference
 from splat_ls.workspace.workspace import Workspace
 from tests.rules.support import files_of
