@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 
 import click
 
@@ -27,8 +26,7 @@ from splat_ls.lint.settings import Severity
 from splat_ls.text.markup import visible
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CheckOptions(FileOptions):
+class CheckOptions(FileOptions, kw_only=True):
     whole_modules: bool
     output_format: str
     only_count: bool

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 
 import click
 
@@ -24,8 +23,7 @@ from splat_ls.text.markup import visible
 from splat_ls.workspace.files import encode_text, read_text
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FixOptions(FileOptions):
+class FixOptions(FileOptions, kw_only=True):
     diff: bool
     unsafe: bool
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from splat_ls.cli.linked_findings import Links
@@ -15,6 +14,7 @@ from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report
 from splat_ls.fixes.fix import Fix, compatible
 from splat_ls.sources.file_names import module_folder
+from splat_ls.text.record import Record
 from splat_ls.text.span import apply_edits
 from splat_ls.workspace.call_graph import descendants
 
@@ -25,8 +25,7 @@ _Kind: TypeAlias = tuple[str, str, str]
 """The real path, code and message of a finding. Unlike its span, they outlast an edit."""
 
 
-@dataclass(slots=True)
-class Change:
+class Change(Record, frozen=False):
     """The old and new text of a file, and the number of findings that this fixes."""
 
     old: str

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from functools import cached_property
 from itertools import groupby
 from operator import attrgetter
@@ -13,6 +12,7 @@ from splat_ls.cli.linter import Linter
 from splat_ls.cli.report import Report
 from splat_ls.lint.finding import Finding
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import replace
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
 
 

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 import click
 
 from splat_ls.cli.report import echo, shown_path
 from splat_ls.text.markup import visible
+from splat_ls.text.record import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Problem:
+class Problem(Record):
     """A message for standard error. `line` counts from 1."""
 
     message: str

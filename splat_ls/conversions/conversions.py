@@ -8,7 +8,6 @@ the fix's remark says so.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
 from splat_ls.conversions.type_change import TypeChange, find_observer
 from splat_ls.evaluate.evaluate import apply_steps
@@ -25,13 +24,13 @@ from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
 from splat_ls.syntax.nodes import Call, Expression, For, IndexStep, Node, Traversal, Tuple, unwrap
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.text.record import Record
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import SCALARS, Kind
 from splat_ls.value.value import Nullness, Value
 
 
-@dataclass(frozen=True, slots=True)
-class Refusal:
+class Refusal(Record):
     """The reason why an expression isn't converted. If it's a mistake, `repair` writes what was probably meant."""
 
     reason: str

@@ -9,7 +9,6 @@ Nor is the type of the null that `one` returns for an empty list of strings, num
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
@@ -27,6 +26,7 @@ from splat_ls.syntax.nodes import (
     Traversal,
     Tuple,
 )
+from splat_ls.text.record import Record, replace
 from splat_ls.value.type import SCALARS, UNKNOWN_TYPE, Kind, Type
 from splat_ls.value.value import Nullness, Value
 
@@ -42,8 +42,7 @@ _ADDED_DEPTH: Final = {"element": -1, "one": -1, "chunklist": 1, "setproduct": 1
 _MAX_DEPTH: Final = 20
 
 
-@dataclass(frozen=True)
-class TypeChange:
+class TypeChange(Record):
     """A change to the type of a value. It reaches at most `depth` levels into the value: 0 leaves the elements alone.
 
     `only_if_empty`: only the element type of an empty collection changes. `tolist([])` isn't a `list(string)`.

@@ -6,7 +6,6 @@ A suspect is only the cause if replacing it makes the failure go away.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from enum import Enum
 from itertools import islice
 from typing import Final
@@ -39,6 +38,7 @@ from splat_ls.syntax.nodes import (
     mentions,
 )
 from splat_ls.text.plurals import is_plural
+from splat_ls.text.record import Record
 from splat_ls.text.span import Span, TextEdit, apply_edits
 from splat_ls.value.failure import FailureKind
 
@@ -57,8 +57,7 @@ class CauseKind(Enum):
     PLACEHOLDER = "a `dynamic` block over `[1]`, whose content takes the 1 for an object"
 
 
-@dataclass(frozen=True, slots=True)
-class Cause:
+class Cause(Record):
     """An expression that makes its uses fail, and the code with which they work."""
 
     kind: CauseKind

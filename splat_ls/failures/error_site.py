@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import Enum
 
 from splat_ls.intent.typos import attribute_names, is_typo
@@ -13,6 +12,7 @@ from splat_ls.semantic.splats import Splat, splats
 from splat_ls.sources.declaration import Declaration
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Node, Step, Traversal, children, unwrap
+from splat_ls.text.record import Record
 from splat_ls.text.span import RelOffset
 from splat_ls.value.convert import missing_attribute
 from splat_ls.value.failure import Demand, Failure, FailureKind, Stops
@@ -26,8 +26,7 @@ class ErrorKind(Enum):
     MISMATCH = "a value doesn't fit its use"
 
 
-@dataclass(frozen=True, slots=True)
-class ErrorSite:
+class ErrorSite(Record):
     """A failure in its attribute."""
 
     attribute: AttributeContext

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.type_errors import is_declared
@@ -12,9 +10,10 @@ from splat_ls.intent.typos import attribute_names
 from splat_ls.semantic.references import prefix
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.syntax.nodes import AttributeStep, Expression, Traversal, has_splat
+from splat_ls.text.record import Record
 
 
-class SkippedKey(NamedTuple):
+class SkippedKey(Record):
     """The parts of `var.sites.disk.size`: the map, the name after it, and the code of all steps after it."""
 
     collection: Expression

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import takewhile
-from typing import Final, NamedTuple
+from typing import Final
 
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.failures.map_keys import skipped_key
@@ -42,6 +42,7 @@ from splat_ls.syntax.nodes import (
     key_name,
     unwrap,
 )
+from splat_ls.text.record import Record
 from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
@@ -307,7 +308,7 @@ def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
     return False
 
 
-class _Verb(NamedTuple):
+class _Verb(Record):
     plain: str
     negated: str
 
@@ -316,7 +317,7 @@ _TAKES: Final = _Verb("takes", "doesn't take")
 _MUST_BE: Final = _Verb("must be", "can't be")
 
 
-class _Requirement(NamedTuple):
+class _Requirement(Record):
     """The start of a sentence about the type that a node must have: `` `join` takes``."""
 
     subject: str

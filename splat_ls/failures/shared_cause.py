@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Hashable, Sequence
 
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import address_length, prefix, whole_block
 from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Traversal, walk
+from splat_ls.text.record import Record
 
 
-@dataclass(frozen=True, slots=True)
-class SharedCause:
+class SharedCause(Record):
     """Equal for all uses in a module. It refers to no tree, so it stays valid when other code is edited."""
 
     address: str | None
@@ -22,12 +21,23 @@ class SharedCause:
     """Tells the causes in one declaration or block apart."""
     calls: tuple[str, ...] = ()
     """The module calls that lead to the declaration. The cause then has a finding in that module, too."""
-    has_repair: bool = field(default=False, compare=False)
+    has_repair: bool = False
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
-    is_switch: bool = field(default=False, compare=False)
+    is_switch: bool = False
     """Whether the use fails for a block or splat that the variables leave empty."""
-    is_here: bool = field(default=False, compare=False)
+    is_here: bool = False
     """Whether the finding is at the cause itself. It then stands for the uses in its file."""
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, SharedCause) and self._identity == other._identity
+
+    def __hash__(self) -> int:
+        return hash(self._identity)
+
+    @property
+    def _identity(self) -> Hashable:
+        """The other fields can differ between the uses of one cause."""
+        return self.address, self.part, self.calls
 
 
 def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Final, NamedTuple
+from typing import Final
 
 from splat_ls.failures.phrases import as_code
+from splat_ls.text.record import Record
 from splat_ls.value.convert import Fit, fit, missing_attribute
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.value.unify import unify
@@ -72,7 +73,7 @@ def missing_names(expected: Type, actual: Value) -> str | None:
     return f"{', '.join(others)} and {last}" if others else last
 
 
-class Difference(NamedTuple):
+class Difference(Record):
     """An attribute inside a value, such as `disks[*].size`, with its expected and its actual type."""
 
     path: str

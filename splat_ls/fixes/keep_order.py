@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from splat_ls.fixes.fix import SORTED_BY_KEY, Fix, for_update, proven
 from splat_ls.fixes.replace import key_and_element_names, replace_node
@@ -11,6 +10,7 @@ from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_posit
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import BlockReference, number_of, whole_block
 from splat_ls.syntax.nodes import Expression, Tuple, reads_loop
+from splat_ls.text.record import replace
 
 
 def ordered_loop(context: Context, source: Expression, steps: str) -> str | None:

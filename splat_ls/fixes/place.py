@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from splat_ls.failures.phrases import as_code
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.fixes.replace import WITHOUT_BRACKETS
 from splat_ls.semantic.context import Context
 from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
+from splat_ls.text.record import replace
 
 
 def with_place(fix: Fix, subject: Context) -> Fix:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.value_path import ANY, ValuePath, Wildcard, from_key, in_element, in_entry, path_through
@@ -27,24 +27,25 @@ from splat_ls.syntax.nodes import (
     key_name,
     literal_text,
 )
+from splat_ls.text.record import Record
 
 _MAX_LOOKUPS: Final = 5_000
 """In a cycle of locals, paths can grow forever."""
 
 
-class Key(NamedTuple):
+class Key(Record):
     """An item of an object, or of an object type."""
 
     name: Context
     value: Context
 
 
-class Output(NamedTuple):
+class Output(Record):
     module: Module
     address: str
 
 
-class _Lookup(NamedTuple):
+class _Lookup(Record):
     context: Context
     path: ValuePath
 
@@ -57,8 +58,8 @@ def defining_keys(start: Context, path: ValuePath) -> list[Key | Output]:
     found: list[Key | Output] = []
     waiting = [_Lookup(start, path)]
     seen = set()
-    for context, wanted in islice(waiting, _MAX_LOOKUPS):
-        for result in _trace(context.unwrapped, wanted):
+    for lookup in islice(waiting, _MAX_LOOKUPS):
+        for result in _trace(lookup.context.unwrapped, lookup.path):
             if not isinstance(result, _Lookup):
                 found.append(result)
             elif result.path and (result.context.identity, result.path) not in seen:
@@ -82,9 +83,9 @@ def _trace(context: Context, path: ValuePath) -> _Results:
         case Call() if node.arguments and _is_in_type(context):
             yield _trace_type(context, node, path)
         case Call() if node.arguments:
-            for argument, inner in _trace_function(context, node, path):
-                is_expanded = node.expand and argument.node is node.arguments[-1]
-                yield _Lookup(argument, (ANY, *inner) if is_expanded else inner)
+            for lookup in _trace_function(context, node, path):
+                is_expanded = node.expand and lookup.context.node is node.arguments[-1]
+                yield _Lookup(lookup.context, (ANY, *lookup.path)) if is_expanded else lookup
         case Traversal():
             inner = path_through(node.steps, path)
             if inner[-1] == path[-1]:  # `hosts[*].name` is a list, so it has no `.zone`.

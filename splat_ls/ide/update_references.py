@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 
 from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.fixes.keep_order import ordered_loop
@@ -28,12 +27,12 @@ from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import Binary, Call, For, Keyword, TemplateFor, Traversal
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record
 from splat_ls.text.span import Offset, Span, TextEdit
 from splat_ls.value.type import Kind
 
 
-@dataclass(frozen=True, slots=True)
-class References:
+class References(Record):
     """The broken references to a block: how many there are, and the fixes of those for which one fits, by file."""
 
     address: str

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from splat_ls.functions.arguments import formats_number
 from splat_ls.functions.sequences import ARRAYS
 from splat_ls.functions.signatures import Trait, has_trait
@@ -34,11 +32,11 @@ from splat_ls.syntax.nodes import (
     reads_loop,
     unwrap,
 )
+from splat_ls.text.record import Record
 from splat_ls.value.type import Kind
 
 
-@dataclass(frozen=True, slots=True)
-class KeyList:
+class KeyList(Record):
     """The list that a block's keys come from."""
 
     source: Context

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -29,6 +28,7 @@ from splat_ls.syntax.nodes import (
     literal_text,
     unwrap,
 )
+from splat_ls.text.record import replace
 
 _MAX_STEPS: Final = 10
 """How many operators and locals in a row are followed. Locals can form a cycle."""

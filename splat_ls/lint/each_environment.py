@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
-from dataclasses import replace
 from functools import partial
 
 from splat_ls.fixes.fix import Applicability, Fix
@@ -17,6 +16,7 @@ from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.sources.queries import ANY_EDIT
+from splat_ls.text.record import replace
 
 
 def in_each_environment(

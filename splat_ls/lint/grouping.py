@@ -6,13 +6,13 @@ If one edit repairs the cause, it's validated once, for the use that's shown. Ot
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from dataclasses import replace
 from typing import TypeAlias
 
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Applicability, Fix, compatible
 from splat_ls.lint.finding import Finding, Placed
 from splat_ls.lint.settings import Severity
+from splat_ls.text.record import replace
 from splat_ls.text.span import Offset
 
 Repair: TypeAlias = Callable[[Offset, Finding], Finding]

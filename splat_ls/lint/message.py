@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
 
 from splat_ls.failures.phrases import as_clause, as_code
+from splat_ls.text.record import Record, replace
 
 
-@dataclass(frozen=True, slots=True)
-class Message:
+class Message(Record):
     """A rule gives the `reason` and the `condition`. The world of the failure gives its sources."""
 
     reason: str

@@ -11,8 +11,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-
 from splat_ls.failures.absence import is_absence
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.phrases import as_clause, as_code
@@ -22,6 +20,7 @@ from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
+from splat_ls.text.record import Record, replace
 from splat_ls.worlds.blame import failing_entry
 from splat_ls.worlds.call_failures import InnerFailure
 from splat_ls.worlds.call_problems import CallProblem, is_wrong_splat_for_any_input, without_placeholders
@@ -30,8 +29,7 @@ from splat_ls.worlds.value_policy import is_written
 from splat_ls.worlds.value_source import reads_only_defaults, tfvars_files
 
 
-@dataclass(frozen=True, slots=True)
-class Reported:
+class Reported(Record):
     """A violation with its rule, its world, and the severity that's left to it."""
 
     rule: Rule

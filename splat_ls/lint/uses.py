@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from splat_ls.failures.shared_cause import SharedCause
@@ -14,6 +13,7 @@ from splat_ls.lint.settings import Settings
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import replace
 from splat_ls.text.span import Span
 
 _AS_CALLED: Final = replace(WITHOUT_FIXES, checks_environments=False)

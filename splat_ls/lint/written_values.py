@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.nodes import AttributeStep, Expression, Literal, ObjectItem, key_name, walk
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.text.record import replace
 from splat_ls.worlds.value_source import tfvars_files
 
 _OWN_NAMES: Final = frozenset({"key", "value", "index", "", ", "})

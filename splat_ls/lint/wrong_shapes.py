@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
 
 from splat_ls.failures.causes import ANY_VALUE
 from splat_ls.failures.error_site import ErrorSite
@@ -19,10 +17,11 @@ from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import upstream
 from splat_ls.sources.file_names import local_path
 from splat_ls.syntax.nodes import Binary
+from splat_ls.text.record import Record, replace
 from splat_ls.text.span import Span
 
 
-class CalledCause(NamedTuple):
+class CalledCause(Record):
     """A cause in a called module, and the rule that reports it there."""
 
     cause: SharedCause

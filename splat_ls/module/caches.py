@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass, field, replace
 from typing import Final, TypeAlias, cast
 from weakref import WeakValueDictionary
 
 from splat_ls.module.shared_calls import SharedCalls
 from splat_ls.sources.environments import ENVIRONMENTS
 from splat_ls.sources.queries import QueryCache
+from splat_ls.text.record import Record, field, replace
 
 DEFAULTS: Final = "(defaults)"
 """A dependency of each result that may differ by default. A plan reuses all other results."""
@@ -20,8 +20,7 @@ Copies: TypeAlias = "WeakValueDictionary[Hashable, Caches]"
 """The caches that modules share if they and their children have the same trees. No cached result holds a path."""
 
 
-@dataclass(frozen=True, eq=False)
-class Caches:
+class Caches(Record, eq=False, weakref=True):
     own: QueryCache
     by_default: QueryCache
     inputs: QueryCache = field(default_factory=QueryCache)

@@ -7,7 +7,6 @@ variables, and keep them until one of those declarations is edited.
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator
-from dataclasses import dataclass
 from functools import partial
 from typing import Protocol, TypeAlias
 
@@ -17,6 +16,7 @@ from splat_ls.sources.declaration import Declaration, Repetition, owner_address
 from splat_ls.sources.queries import ANY_EDIT, QueryCache
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, leading_names, walk
+from splat_ls.text.record import Record
 from splat_ls.value.scope import Names
 
 Variables: TypeAlias = frozenset[str] | None
@@ -30,8 +30,7 @@ class _Module(Resolver, Protocol):
     def current(self, placed: PlacedAttribute) -> PlacedAttribute: ...
 
 
-@dataclass(frozen=True, slots=True)
-class Inputs:
+class Inputs(Record):
     """The variables that the parts of a module read, directly or not. The cache records each answer's dependencies."""
 
     _module: _Module

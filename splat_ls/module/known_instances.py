@@ -6,7 +6,6 @@ An inference covers all instances at once, so it misses a failure that only some
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
 from functools import partial
 from itertools import islice
 from typing import Final, TypeAlias
@@ -17,6 +16,7 @@ from splat_ls.module.resolve import Resolver, iterator_name, look_up, repeating_
 from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.syntax.nodes import Node, mentions
+from splat_ls.text.record import Record, field
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value, number_value, object_value, string_value
@@ -28,8 +28,7 @@ MAX_LISTED: Final = 100
 """Later instances are only covered by the inference of all instances. Each listed one takes an evaluation."""
 
 
-@dataclass(frozen=True, slots=True)
-class Instance:
+class Instance(Record):
     """An instance of a block and of the `dynamic` blocks around an attribute, and the names that they bind."""
 
     keys: InstanceKeys = ()

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from typing import Final
 
 from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.module.resolve import Resolver
 from splat_ls.sources.declaration import tfvars_address
+from splat_ls.text.record import replace
 from splat_ls.value.scope import Scope
 from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_value, unknown_value
 

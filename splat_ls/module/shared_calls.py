@@ -7,14 +7,12 @@ A result is kept until a declaration that it refers to is edited.
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
-from dataclasses import fields
 from typing import Final, TypeVar, cast
 
 from splat_ls.value.value import Provenance, Value
 
 T = TypeVar("T")
 
-_FIELDS: Final = [field.name for field in fields(Value) if field.init]
 _MAX_KEPT: Final = 20_000
 """With more results and values, the next version starts empty. Each keystroke in an argument adds some."""
 
@@ -47,7 +45,7 @@ class SharedCalls:
     def number_of(self, value: Value) -> int:
         """Returns the same number for values that are equal in every respect, to stand for them in a key."""
         if value not in self._numbers:
-            content = tuple([self._content(getattr(value, name)) for name in _FIELDS])
+            content = tuple([self._content(getattr(value, name)) for name in Value.__struct_fields__])
             self._numbers[value] = self._numbers_by_content.setdefault(content, len(self._numbers))
         return self._numbers[value]
 

@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
-from dataclasses import replace
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
@@ -14,6 +13,7 @@ from splat_ls.lint.settings import Severity
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, ObjectItem, Tuple, key_name
+from splat_ls.text.record import replace
 from splat_ls.text.span import TextEdit
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.value.value import unknown_value

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
 
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_name, repeating_blocks
@@ -13,10 +12,10 @@ from splat_ls.sources.declaration import Declaration
 from splat_ls.sources.file_names import is_linted
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Expression, Traversal, Variable, children
+from splat_ls.text.record import Record, replace
 
 
-@dataclass(frozen=True, slots=True)
-class Iteration:
+class Iteration(Record):
     """A `for`, a `dynamic` block or a block with `for_each`, as the code inside it sees it."""
 
     source: Context

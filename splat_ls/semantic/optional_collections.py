@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.module.module import Module
 from splat_ls.semantic.references import definition
 from splat_ls.syntax.nodes import Call, Conditional, Expression, Node, Object, Tuple
+from splat_ls.text.record import Record
 
 
-class OptionalCollection(NamedTuple):
+class OptionalCollection(Record):
     """The parts of a conditional that gives `collection` if `condition` is `truth`, and `fallback` otherwise."""
 
     collection: Expression

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from functools import cached_property
 
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites
 from splat_ls.syntax.nodes import IndexStep, Step, Traversal
+from splat_ls.text.record import Record
 from splat_ls.text.span import Span
 from splat_ls.value.value import Nullness, Value
 
 
-@dataclass(frozen=True)
-class Splat:
+class Splat(Record, dict=True):
     """One splat in its context, whose node is the whole traversal."""
 
     context: Context

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -19,6 +18,7 @@ from splat_ls.server.file import File, Files, is_editable
 from splat_ls.server.notices import Notices
 from splat_ls.server.to_lsp import capability
 from splat_ls.sources.file_names import module_folder
+from splat_ls.text.record import replace
 from splat_ls.text.span import Span, TextEdit
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
 from splat_ls.workspace.workspace import Workspace

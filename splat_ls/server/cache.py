@@ -6,9 +6,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
 
 from splat_ls.fixes.fix import Fix
 from splat_ls.lint.attribute_checker import FOR_MESSAGES, Fixes, Unchecked, Wanted, check_guarded
@@ -24,11 +22,12 @@ from splat_ls.sources.environments import ENVIRONMENTS
 from splat_ls.sources.queries import ANY_EDIT
 from splat_ls.syntax.items import PlacedAttribute, Section
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record, replace
 from splat_ls.text.span import Offset, Span
 from splat_ls.worlds.call_failures import evaluate_in_steps
 
 
-class _Entry(NamedTuple):
+class _Entry(Record):
     section: Section
     placed: PlacedAttribute
     findings: Sequence[Finding]
@@ -144,12 +143,12 @@ class FindingCache:
             return
         entry = self._entry(section, placed, first, FOR_MESSAGES)
         if entry.dependencies:
-            entry = entry._replace(dependencies=entry.dependencies | {ENVIRONMENTS})
+            entry = replace(entry, dependencies=entry.dependencies | {ENVIRONMENTS})
         predicted = self._forecast.predict(placed, in_first=entry.findings)
         if predicted is None:
             self._check_all(section, placed)
         elif predicted or environments_to_check(module, entry.dependencies):
-            self._deferred.append(entry._replace(findings=predicted))
+            self._deferred.append(replace(entry, findings=predicted))
         else:
             self._add(entry)
 
@@ -238,4 +237,4 @@ def _with_moved_fixes(entry: _Entry, old: Tree, new: Tree) -> _Entry | None:
         return tuple(fix.shifted(shifts[fix]) for fix in fixes)
 
     findings = [replace(kept, fixes=moved(kept.fixes), guesses=moved(kept.guesses)) for kept in entry.findings]
-    return entry._replace(findings=findings)
+    return replace(entry, findings=findings)

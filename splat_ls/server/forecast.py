@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Sequence
-from typing import NamedTuple
 
 from splat_ls.lint.finding import Finding
 from splat_ls.syntax.items import PlacedAttribute
+from splat_ls.text.record import Record
 from splat_ls.text.span import Offset
 
 
-class _LastCheck(NamedTuple):
+class _LastCheck(Record):
     """An attribute's text, and its findings in the first environment and in all. Offsets count from its name."""
 
     text: str

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
+from typing import Final
 
 from splat_ls.lint.finding import Placed
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record
 from splat_ls.text.span import Offset, TextEdit
 
 _MAX_PAUSE_SECONDS: Final = 1.5
 _PAUSE_IN_DELAYS: Final = 10
 
 
-class _Key(NamedTuple):
+class _Key(Record):
     """Identifies a finding across edits, even of its own attribute."""
 
     code: str

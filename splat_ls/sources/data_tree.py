@@ -11,14 +11,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import cached_property
-from typing import NamedTuple
 
 from splat_ls.syntax.items import Block, Section
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.document import Document
+from splat_ls.text.record import Record
 
 
-class ReadError(NamedTuple):
+class ReadError(Record):
     """Why a file or a part of it can't be read. `reason` never quotes the file, which may hold secrets."""
 
     reason: str

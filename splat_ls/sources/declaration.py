@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum
 from functools import cached_property, partial
 from typing import Final
@@ -12,6 +11,7 @@ from splat_ls.evaluate.type_constraint import value_of_type
 from splat_ls.sources.file_names import is_lock_file, is_override
 from splat_ls.syntax.items import Attribute, Block, Body, PlacedAttribute, Section
 from splat_ls.syntax.nodes import Expression
+from splat_ls.text.record import Record, replace
 from splat_ls.text.span import RelOffset, Span
 from splat_ls.value.value import Value
 
@@ -60,8 +60,7 @@ LABELS: Final = {
 _NAMED_VALUES: Final = {"locals": "local", VALUES: VALUES}
 
 
-@dataclass(frozen=True, eq=False)
-class Declaration:
+class Declaration(Record, eq=False, dict=True):
     """A variable, local value, output, module call, resource or required provider.
 
     `start` counts from the start of the section.

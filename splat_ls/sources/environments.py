@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, TypeAlias
 
 from splat_ls.sources.data_tree import is_unreadable
 from splat_ls.sources.declaration import Declaration, declarations, tfvars_address, unknown_tfvars_value
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record
 
 MAX_ENVIRONMENTS: Final = 50
 """Each takes a check of its own."""
@@ -28,15 +28,14 @@ Values: TypeAlias = Mapping[str, Declaration]
 """By address, such as `tfvars.zones`."""
 
 
-class TfvarsFile(NamedTuple):
+class TfvarsFile(Record):
     name: str
     """Its path from the module's folder, with slashes."""
     path: str
     tree: Tree
 
 
-@dataclass(frozen=True)
-class Environments:
+class Environments(Record, dict=True):
     """`candidates` are the files that may be environments. `addresses` are the module's."""
 
     candidates: tuple[TfvarsFile, ...]

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 
 from splat_ls.sources.data_tree import may_declare_more
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Interface:
+class Interface(Record):
     """Cache key: the blocks and attributes of some files, without the comments and whitespace between them."""
 
     trees: Mapping[str, Tree]

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 from functools import cached_property
-from typing import Final, NamedTuple
+from typing import Final
 
 from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.sources.data_tree import holds_values, is_unreadable, may_declare_more
@@ -26,6 +25,7 @@ from splat_ls.syntax.identifiers import NAME, PART
 from splat_ls.syntax.items import PlacedAttribute, Section, attributes_in
 from splat_ls.syntax.nodes import Expression
 from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record, replace
 from splat_ls.text.span import Offset, Span
 from splat_ls.value.scope import Names, Scope
 from splat_ls.value.value import Value, unknown_value
@@ -45,7 +45,7 @@ def mention(name: str) -> str:
     return f"(mention of {name})"
 
 
-class ModuleCall(NamedTuple):
+class ModuleCall(Record):
     """The arguments of a `module` block that decide which module it calls."""
 
     name: str

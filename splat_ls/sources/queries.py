@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass, field
 from functools import partial
-from typing import Final, NamedTuple, TypeVar, cast
+from typing import Final, TypeVar, cast
+
+from splat_ls.text.record import Record, field
 
 T = TypeVar("T")
 
@@ -21,7 +22,7 @@ _MAX_DEPENDENCIES: Final = 500
 """A result with more depends on everything. Otherwise, a chain of 5,000 locals would store 25 million of them."""
 
 
-class Entry(NamedTuple):
+class Entry(Record):
     """A result, and the addresses that it depends on, directly or not."""
 
     result: object
@@ -84,8 +85,7 @@ class Tracker:
             self._pending.clear()
 
 
-@dataclass(slots=True, eq=False)
-class QueryCache:
+class QueryCache(Record, frozen=False, eq=False):
     """Results by key. Those of `base` are reused unless they depend on something in `stale`. `fallback` comes last.
 
     If it `shares`, a new result that `stale` doesn't affect goes to `base`, where other overlays find it.

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from enum import Enum
 from typing import Final
 
 from splat_ls.syntax.nodes import Expression
+from splat_ls.text.record import Record
 from splat_ls.value.value import Tristate, Value
 
 
@@ -19,8 +19,7 @@ class GuardKind(Enum):
     CATCH = "`try` or `can`"
 
 
-@dataclass(slots=True, eq=False)
-class Guard:
+class Guard(Record, frozen=False, eq=False):
     """One construct around a node that decides whether it's evaluated, or whether its failure matters.
 
     `holds` is whether this guard lets evaluation through, which it does if `condition` is `truth`. `is_deferred` is

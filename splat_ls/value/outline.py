@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property
 from textwrap import wrap
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, TypeAlias
+
+from splat_ls.text.record import Record, replace
 
 _INDENT: Final = "  "
 _MIN_HEIGHT: Final = 4
@@ -18,7 +19,7 @@ _MAX_PADDED_NAME: Final = 32
 Outline: TypeAlias = "Group | str"
 
 
-class Entry(NamedTuple):
+class Entry(Record):
     """An attribute, or an element if it has no name."""
 
     content: Outline
@@ -28,8 +29,7 @@ class Entry(NamedTuple):
         return f"{self.name:{padding}} = " if self.name else ""
 
 
-@dataclass(frozen=True, eq=False)
-class Group:
+class Group(Record, eq=False, dict=True):
     """Entries between brackets, such as `list(object({` and `}))`."""
 
     opener: str

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 
+from splat_ls.text.record import replace
 from splat_ls.value.type import COLLECTIONS, MAPS, SCALARS, SEQUENCES, UNKNOWN_TYPE, Kind, Type, either_type, one_of
 from splat_ls.value.unify import beside_unknown
 from splat_ls.value.value import UNKNOWN, Value, any_of, perhaps

@@ -9,12 +9,12 @@ import json
 import os
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
 from pathlib import PurePath
 from typing import Final
 
 from splat_ls.sources.file_names import local_path
 from splat_ls.sources.module_index import ModuleCall
+from splat_ls.text.record import Record, replace
 from splat_ls.workspace.files import Unreadable, file_key, read_text
 from splat_ls.workspace.module_sources import allows_version, is_same_source
 
@@ -24,8 +24,7 @@ _MANIFEST_START: Final = re.compile(r'\s*\{\s*"Modules":\s*\[\s*\{\s*"Key":')
 """Tells a manifest, even a truncated one, from a user's own `modules/modules.json`."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Record:
+class _Record(Record):
     """An entry of the manifest. `calls` are the names of the calls that lead to the module."""
 
     calls: tuple[str, ...]
@@ -34,8 +33,7 @@ class _Record:
     folder: str
 
 
-@dataclass(frozen=True, slots=True)
-class Installation:
+class Installation(Record):
     """The installed copies of the remote modules that one module calls, directly or not."""
 
     _records: tuple[_Record, ...] = ()

@@ -8,8 +8,10 @@ from __future__ import annotations
 import operator
 import posixpath
 import re
-from typing import Final, NamedTuple
+from typing import Final
 from urllib.parse import parse_qsl
+
+from splat_ls.text.record import Record
 
 _DEFAULT_REGISTRY: Final = re.compile(r"^registry\.(?:terraform\.io|opentofu\.org)/")
 _GETTER: Final = re.compile(r"^\w+::")
@@ -55,7 +57,7 @@ def allows_version(constraints: str, version: str) -> bool:
     return all(_meets(installed, constraint) for constraint in constraints.split(","))
 
 
-class _Version(NamedTuple):
+class _Version(Record):
     numbers: tuple[int, ...]
     prerelease: str | None
 

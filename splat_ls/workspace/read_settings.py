@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import replace
 from math import inf
 from typing import Final
 
 from splat_ls.lint.deprecations import RENAMED_RULES, RETIRED_RULES, RETIRED_SETTINGS, current_code, did_you_mean
 from splat_ls.lint.settings import Settings, Severity
+from splat_ls.text.record import replace
 from splat_ls.workspace.files import Unreadable, read_text
 
 SETTINGS_FILE: Final = ".splat-ls.toml"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from enum import Enum
 from functools import partial
 from typing import Final
@@ -17,6 +16,7 @@ from splat_ls.sources.declaration import called_name, is_constant, owner_address
 from splat_ls.sources.sources import Sources
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.syntax.literals import is_literal
+from splat_ls.text.record import Record, replace
 from splat_ls.value.failure import Failure, FailureKind, Stops
 from splat_ls.value.value import Tristate
 from splat_ls.worlds.call_path import CallStep, InnerAttribute
@@ -52,8 +52,7 @@ class Evidence(Enum):
         return failure.stops >= Stops.WITH_ANY_ELEMENT
 
 
-@dataclass(frozen=True, slots=True)
-class InnerFailure:
+class InnerFailure(Record):
     """A failure in a called module."""
 
     attribute: InnerAttribute

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
-from dataclasses import dataclass, replace
-from typing import NamedTuple, TypeVar
+from typing import TypeVar
 
 from splat_ls.module.known_instances import InstanceKeys
 from splat_ls.module.locations import FailingCode
@@ -14,11 +13,12 @@ from splat_ls.semantic.context import AttributeContext
 from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.syntax.nodes import Node
+from splat_ls.text.record import Record, replace
 
 T = TypeVar("T")
 
 
-class CallStep(NamedTuple):
+class CallStep(Record):
     """A module call, or one of its instances."""
 
     block: Block
@@ -40,8 +40,7 @@ class CallStep(NamedTuple):
         return self.called_by(caller).shared(key, compute, variables)
 
 
-@dataclass(frozen=True, slots=True)
-class InnerAttribute:
+class InnerAttribute(Record):
     """An attribute of a module, or of one that `calls` lead to from there."""
 
     placed: PlacedAttribute

@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
 from splat_ls.failures.absence import is_absence
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, attributes_in
+from splat_ls.text.record import Record
 from splat_ls.worlds.blame import culprits
 from splat_ls.worlds.call_failures import Evidence, InnerFailure, failures_in_call
 from splat_ls.worlds.value_policy import counts, placeholders
 
 
-@dataclass(frozen=True, slots=True)
-class CallProblem:
+class CallProblem(Record):
     """A failure in a called module. Its path starts with the call."""
 
     failure: InnerFailure

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import NamedTuple
 
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.text.record import Record
 from splat_ls.value.value import Tristate
 from splat_ls.worlds.call_failures import Evidence
 from splat_ls.worlds.call_path import CallStep, InnerAttribute
 
 
-class UnknownInstances(NamedTuple):
+class UnknownInstances(Record):
     """A `count`, `for_each` or `enabled` in a called module that's only known after apply."""
 
     repetition: InnerAttribute

@@ -19,7 +19,7 @@ def shape(node: Any, names: tuple[str, ...] = ()) -> Any:
         return node
     inner = names + node.names if isinstance(node, For | TemplateFor) else names
     skipped = ("start", "end", "key_name", "value_name")
-    parts = {name: getattr(node, name) for name in node.__match_args__ if name not in skipped}
+    parts = {name: getattr(node, name) for name in node.__struct_fields__ if name not in skipped}
     return type(node).__name__, [shape(part, names if name == "source" else inner) for name, part in parts.items()]
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from random import Random
 
+from splat_ls.text.record import replace
 from splat_ls.value.type import COLLECTIONS, MAPS, UNKNOWN_TYPE, UNTYPED, Kind, Type, either_type
 from splat_ls.value.value import (
     Nullness,

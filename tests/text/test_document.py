@@ -29,7 +29,8 @@ def test_positions_past_the_end_are_at_the_end(text: str, encoding: Encoding, li
 def test_encodings_count_wide_characters_their_own_way() -> None:
     document = Document("a\r\né🚀x\n")
     x = document.text.index("x")
-    assert [document.position(x, encoding) for encoding in Encoding] == [(1, 6), (1, 3), (1, 2)]
+    positions = [document.position(x, encoding) for encoding in Encoding]
+    assert positions == [Position(1, 6), Position(1, 3), Position(1, 2)]
 
 
 def test_lines_end_where_editors_end_them() -> None:

@@ -114,8 +114,8 @@ class PastedText:
             self.error = {"range": range_, "code": "syntax", "message": f"Syntax error: {reason}"}
 
     def _position(self, offset: int) -> dict[str, int]:
-        line, column = self._document.position(offset, Encoding.UTF16)
-        return {"line": line, "character": column}
+        position = self._document.position(offset, Encoding.UTF16)
+        return {"line": position.line, "character": position.column}
 
 
 def _statement(text: str, at: int) -> list[Token]:

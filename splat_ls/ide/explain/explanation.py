@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
-
 from splat_ls.ide.explain.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.explain.loop_sentence import loop_sentence
 from splat_ls.ide.explain.mistake import Mistake, find_caveat, find_mistake
@@ -16,11 +14,11 @@ from splat_ls.splat.site import Role
 from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, For, Traversal
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.text.record import Record, field, replace
 from splat_ls.value.value import Nullness
 
 
-@dataclass(frozen=True, slots=True)
-class Explanation:
+class Explanation(Record):
     """The content of a hover, or of `explain`.
 
     `sentence` has code in backticks, and may be empty. For a mistake, `equivalent` is what a legacy splat really means,

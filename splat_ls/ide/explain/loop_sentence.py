@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
 from typing import Final
@@ -24,6 +23,7 @@ from splat_ls.semantic.context import Context
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.loop_variables import element_noun
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, reads_loop, unwrap
+from splat_ls.text.record import Record
 
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
 """A name that's probably a singular noun: `subnet` or `node_pool`, but not `v`, `cfg`, `members` or `enabled`."""
@@ -34,8 +34,7 @@ _ACRONYMS: Final = frozenset({"arn", "az", "cidr", "id", "ip", "url", "vm", "vpc
 _FILTERED: Final = ", unless it's filtered out"
 
 
-@dataclass(frozen=True)
-class _Loop:
+class _Loop(Record, dict=True):
     """A `for`, with the phrases for its parts."""
 
     context: Context

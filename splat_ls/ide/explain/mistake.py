@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from functools import partial
 
 from splat_ls.evaluate.inference import Expectation, infer
@@ -28,6 +27,7 @@ from splat_ls.splat.to_for import to_for
 from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.text.markup import code_span
+from splat_ls.text.record import Record, replace
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
@@ -35,8 +35,7 @@ from splat_ls.value.value import Tristate
 from splat_ls.worlds.value_policy import may_splat_null
 
 
-@dataclass(frozen=True, slots=True)
-class Mistake:
+class Mistake(Record):
     """A sentence about a mistake, and the code that explains or repairs it."""
 
     sentence: str

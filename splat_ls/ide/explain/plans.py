@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, TypeAlias
 
 from splat_ls.evaluate.evaluate import evaluate, new_state
 from splat_ls.evaluate.loops import body_scope
@@ -18,6 +17,7 @@ from splat_ls.semantic.references import address_length, leading_address, prefix
 from splat_ls.splat.site import step_name
 from splat_ls.syntax.nodes import Call, Node, Traversal, mentions, walk
 from splat_ls.text.markup import code_span
+from splat_ls.text.record import Record, replace
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.scope import Scope
 from splat_ls.value.state import MAX_STEPS
@@ -34,8 +34,7 @@ _TABLE_BUDGET: Final = 6_000
 _NOT_KNOWN: Final = Words("not known")
 
 
-@dataclass(frozen=True, slots=True)
-class Planned:
+class Planned(Record):
     """What plans make of a node. `label` has code in backticks, and `skipped` environments exceeded the budget."""
 
     label: str
@@ -52,7 +51,7 @@ class Planned:
         return self.listings[0].cells.get(())
 
 
-class _Sample(NamedTuple):
+class _Sample(Record):
     """The values in one environment. There are none if the block has no instances."""
 
     values: Mapping[InstanceKeys, Value]
@@ -60,8 +59,7 @@ class _Sample(NamedTuple):
     cost: int
 
 
-@dataclass(frozen=True)
-class Plans:
+class Plans(Record, dict=True):
     """A node in the plans of its module, in which passwords from tfvars are unknown. It's evaluated on first use."""
 
     context: Context

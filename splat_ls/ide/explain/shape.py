@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
 from functools import partial
 
 from splat_ls.functions.signatures import Trait, has_trait
@@ -28,14 +27,14 @@ from splat_ls.syntax.nodes import (
     unwrap,
     walk,
 )
+from splat_ls.text.record import Record, replace
 from splat_ls.value.outline import Group, Outline, in_call
 from splat_ls.value.shown import map_type_outline, type_outline, value_outline
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
 
 
-@dataclass(frozen=True, slots=True)
-class Shape:
+class Shape(Record):
     """`value` holds for any caller, and `planned` with defaults and tfvars. Both may have unknown parts."""
 
     type: Outline | None = None

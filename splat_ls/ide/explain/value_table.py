@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
 from os.path import commonprefix
 from typing import Final, TypeAlias
 
 from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys
 from splat_ls.text.markup import visible
+from splat_ls.text.record import Record, replace
 from splat_ls.value.outline import Entry, Group, Outline, single_line
 from splat_ls.value.shown import string_code
 
@@ -18,8 +18,7 @@ _KEYS_WIDTH: Final = 30
 _MIN_VALUE_WIDTH: Final = 40
 
 
-@dataclass(frozen=True, slots=True)
-class Words:
+class Words(Record):
     """A description in place of a value, such as "no instances"."""
 
     text: str
@@ -31,8 +30,7 @@ class Words:
 Cell: TypeAlias = "Outline | Words"
 
 
-@dataclass(frozen=True, slots=True)
-class Listing:
+class Listing(Record):
     """The values in some equal environments. Without instances to tell apart, the only key is `()`."""
 
     environments: tuple[str, ...]
@@ -129,7 +127,7 @@ def _without_common_attributes(outlines: Sequence[Outline]) -> list[Outline]:
     maps = [outline for outline in outlines if isinstance(outline, Group) and outline.opener == "{"]
     if len(set(map(str, maps))) < 2:
         return list(outlines)
-    common = set.intersection(*({(name, str(content)) for content, name in map_.entries} for map_ in maps))
+    common = set.intersection(*({(entry.name, str(entry.content)) for entry in map_.entries} for map_ in maps))
     shortened: dict[Outline, Outline] = {}
     for map_ in maps:
         own = [entry for entry in map_.entries if (entry.name, str(entry.content)) not in common]

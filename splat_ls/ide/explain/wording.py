@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
@@ -14,6 +13,7 @@ from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.nodes import AttributeStep, Binary, Call, Expression, Keyword, Traversal, Variable, unwrap
 from splat_ls.text.markup import code_span
+from splat_ls.text.record import Record
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
@@ -23,8 +23,7 @@ _MAX_QUOTED: Final = 72
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
 
 
-@dataclass(frozen=True, slots=True)
-class Elements:
+class Elements(Record):
     """The noun for the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
 
     name: str

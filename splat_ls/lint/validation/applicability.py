@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.lint.validation.side_effects import has_side_effects, may_hide_missing_instance
@@ -11,6 +9,7 @@ from splat_ls.lint.validation.trial import Trial
 from splat_ls.lint.validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
 from splat_ls.module.resolve import repetition_of
 from splat_ls.sources.declaration import Repetition
+from splat_ls.text.record import replace
 
 
 def judged(fix: Fix, trial: Trial) -> Fix:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
@@ -13,14 +12,14 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.splats import splats
 from splat_ls.syntax.nodes import Call, Expression, For, Literal, Object, Template, Traversal, Tuple, children
+from splat_ls.text.record import Record
 from splat_ls.text.span import Span, TextEdit
 
 _MAX_ITEMS: Final = 20
 """In a longer list of items, the others are left out. If each has a finding, the time would grow quadratically."""
 
 
-@dataclass(frozen=True, slots=True)
-class Trial:
+class Trial(Record):
     before: Context
     """The innermost expression around the mistake and the edits."""
     after: Context

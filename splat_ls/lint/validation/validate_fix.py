@@ -9,10 +9,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from enum import Enum
 from itertools import islice
-from typing import Final, NamedTuple
+from typing import Final
 
 from splat_ls.failures.error_site import ErrorSite, error_sites
 from splat_ls.failures.phrases import attribute_name
@@ -31,6 +30,7 @@ from splat_ls.semantic.references import prefix
 from splat_ls.sources.declaration import Repetition, owner_address
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import For, IndexStep, Traversal, has_splat
+from splat_ls.text.record import Record, replace
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
@@ -61,7 +61,7 @@ class _Verdict(Enum):
     FAILS = "it leaves or adds a problem"
 
 
-class _Problem(NamedTuple):
+class _Problem(Record):
     """A violation, or a failure whether or not a rule reports it."""
 
     key: Hashable

@@ -1,0 +1,54 @@
+"""The base class of all records, and the only file that knows msgspec.
+
+Structs are quicker than dataclasses to define, create and copy, which saves a fifth of each run. But the playground's
+memory snapshot can't hold a compiled module, so records are dataclasses where msgspec isn't installed.
+
+A record is frozen and compares by its fields. It can say otherwise with these options:
+
+    frozen=False    its fields can be assigned
+    eq=False        it compares by identity. Never combine that with an `__eq__`, which `!=` would ignore
+    order=True      it sorts by its fields
+    kw_only=True    its fields are passed by keyword
+    dict=True       it can have a `cached_property`
+    weakref=True    it can be in a `WeakValueDictionary`
+"""
+
+from __future__ import annotations
+
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, ClassVar
+
+__all__ = ["Record", "field", "force_setattr", "replace"]
+
+if TYPE_CHECKING:
+    from dataclasses import field, replace  # mypy only checks the fields that are passed to this `replace`.
+
+    from typing_extensions import dataclass_transform
+
+    @dataclass_transform(frozen_default=True, field_specifiers=(field,))
+    class Record:
+        __struct_fields__: ClassVar[tuple[str, ...]]
+
+        def __init_subclass__(cls, **options: bool) -> None: ...
+
+    def force_setattr(record: Record, name: str, value: object) -> None: ...
+
+elif find_spec("msgspec"):
+    from msgspec import Struct, field
+    from msgspec.structs import force_setattr, replace
+
+    class Record(Struct, frozen=True):
+        pass
+
+else:
+    from dataclasses import dataclass, field, fields, replace
+
+    force_setattr = object.__setattr__
+
+    class Record:
+        def __init_subclass__(cls, **options: bool) -> None:
+            options.setdefault("frozen", True)
+            options.pop("dict", None)  # Without slots, every class allows both.
+            options.pop("weakref", None)
+            dataclass(cls, **options)
+            cls.__struct_fields__ = tuple(declared.name for declared in fields(cls))
