@@ -28,6 +28,9 @@ _BY_WORLD: Final = {
 }
 """The code that all such findings had before they got that of their rule."""
 
+_NEVER_MOVED: Final = frozenset({"count-unknown", "for-each-unknown"})
+"""The rules that have always had their own code, in any world."""
+
 CODES_BEFORE_FIX: Final = {"wrong-instance-key": ("type-mismatch", "missing-splat")}
 """The codes that the failure of `x[2].id` may have had while it was spelled `x.*.id[2]`. Only baselines use them."""
 
@@ -38,6 +41,8 @@ _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "ma
 
 def former_codes(reported: Reported) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
+    if reported.rule.code in _NEVER_MOVED:
+        return
     lacks_value = reported.problem.lacks_value if reported.problem else Topic.INPUTS in reported.rule.topics
     if code := _BY_WORLD.get((reported.world, lacks_value)):
         yield code

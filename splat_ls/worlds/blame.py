@@ -15,7 +15,7 @@ from splat_ls.value.equality import are_equal, quoted
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.type import Kind
-from splat_ls.value.value import Value
+from splat_ls.value.value import Tristate, Value
 from splat_ls.worlds.call_failures import Evidence, InnerFailure
 from splat_ls.worlds.call_path import InnerAttribute
 
@@ -101,8 +101,10 @@ def _is_lookup(site: ErrorSite) -> bool:
 
 
 def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:
-    """Returns whether an argument is a splat of the wrong type, or switches off what the module then lacks."""
+    """Returns whether an argument is unknown, a splat of the wrong type, or switches off what's then missing."""
     site = failure.site
+    if site.failure.kind is FailureKind.COMPUTED:
+        return argument.computed_within is not Tristate.NO  # `create = true` isn't to blame next to `topic = x.id`.
     if site.failure.kind.is_about_type:
         return argument.provenance_within is not None and site.provenance is not None
     has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))

@@ -12,7 +12,6 @@ from splat_ls.semantic.context import AttributeContext
 from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure
-from splat_ls.value.value import Tristate
 from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
 
 
@@ -70,8 +69,3 @@ def recurrence_without(variables: AbstractSet[str], site: ErrorSite, module: Mod
     key = (owner_address(placed), placed.attribute, placed.blocks[1:], frozenset(variables))
     failures = module.cached(key, lambda: AttributeContext(module.without_defaults(variables), placed).failures) or ()
     return next((failure for failure in failures if failure.operation == site.failure.operation), None)
-
-
-def is_unknown_by_default(attribute: AttributeContext) -> bool:
-    """Returns whether a plan with the defaults definitely doesn't know an attribute's value."""
-    return attribute.by_default.inference.value.computed is Tristate.YES

@@ -118,6 +118,8 @@ def _without_text(value: Value) -> Value:
 
 def _weakest_source(site: ErrorSite) -> _Source:
     """Returns the least likely kind of value that counts for a failure."""
+    if site.failure.kind is FailureKind.COMPUTED:
+        return _Source.PLACEHOLDER  # With `extra = []`, `toset(concat(var.extra, x[*].id))` is just as unknown.
     if is_switched_off(site):
         return _Source.BLANK  # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
     if _is_of_splat(site):

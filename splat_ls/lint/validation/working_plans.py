@@ -15,13 +15,14 @@ from splat_ls.semantic.splats import splats
 from splat_ls.sources.declaration import Repetition
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import AttributeStep, For, ObjectItem, Tuple
-from splat_ls.value.failure import Demand, Stops
+from splat_ls.value.failure import Demand, FailureKind, Stops
 from splat_ls.value.type import Kind
 
 
 def may_change_keys(before: Context, after: Context) -> bool:
     """Returns whether a node decides the instances of a block that works today, so that they may exist."""
-    if any(failure.demand is Demand.ATTRIBUTE for failure in failures_at(before)):
+    refusals = [failure for failure in failures_at(before) if failure.demand is Demand.ATTRIBUTE]
+    if any(failure.kind is not FailureKind.COMPUTED for failure in refusals):
         return False  # The `null` of `for_each = var.on ? var.zones : null` never gives instances.
 
     def works(use: Context) -> bool:
@@ -135,5 +136,7 @@ def _is_repaired(attribute: AttributeContext, fixed: Module) -> bool:
 def _plan_failures(attribute: AttributeContext) -> Iterator[ErrorSite]:
     """Yields the failures that stop a plan with any instances and elements, also those of the defaults."""
     for site in (*error_sites(attribute), *error_sites(attribute.by_default)):
+        if site.failure.kind is FailureKind.COMPUTED:
+            continue  # `for_each = toset(x[*].id)` works once `x` exists.
         if site.failure.stops >= Stops.WITH_ANY_ELEMENT:  # `var.on ? subnet.public : true` works while `on` is false.
             yield site

@@ -281,14 +281,14 @@ variable "quota" { type = object({ cores = number, disks = number, hours = numbe
 module "with_literal" {
   source = "./app"
   on     = true
-#>         ^^^^ warning count-unknown: This turns on code that leaves the `count` of `terraform_data.this` in the module unknown until apply
+#>         ^^^^ warning count-unknown: This makes the module's `terraform_data.this` fail: `count` must be known before apply
   store  = { network = "a" }
 }
 module "with_id" {
   source = "./app"
   on     = true
   store  = { network = terraform_data.single.id }
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This turns on code that leaves the `count` of `terraform_data.this` in the module unknown until apply
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This makes the module's `terraform_data.this` fail: `count` must be known before apply
 }
 module "off" {
   source = "./app"
@@ -305,7 +305,7 @@ resource "terraform_data" "this" { count = one(terraform_data.secret[*].id) == "
 module "sure" {
   source = "./app"
   on     = true
-#>         ^^^^ warning count-unknown: This turns on code that leaves the `count` of `module.inner.terraform_data.this` in the module unknown until apply
+#>         ^^^^ warning count-unknown: This makes the module's `module.inner.terraform_data.this` fail: `count` must be known before apply
 }
 module "unsure" {
   source = "./app"

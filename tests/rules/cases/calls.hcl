@@ -75,6 +75,7 @@ output "id" { value = upper(var.id) }
 
 module "child" {
   source = "./child"
+#>         ^^^^^^^^^ information count-unknown: The module's `terraform_data.this` fails: `count` must be known before apply
   id     = terraform_data.single.id
 }
 #- child/main.tf
@@ -260,7 +261,7 @@ output "id" { value = upper(var.id) }
 module "child" {
   source = "./child"
   id     = terraform_data.single.id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: The `count` of `terraform_data.this` in the module must be known before apply
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This makes the module's `terraform_data.this` fail: `count` must be known before apply
 }
 #- child/main.tf
 variable "id" {}
@@ -436,7 +437,7 @@ output "this" { value = one(terraform_data.this[*]) }
 module "child" {
   source = "./child"
   id     = terraform_data.single.id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: The `count` of `module.inner.terraform_data.this` in the module must be known before apply
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This makes the module's `module.inner.terraform_data.this` fail: `count` must be known before apply
 }
 #- child/main.tf
 variable "id" {}

@@ -29,7 +29,7 @@ resource "terraform_data" "topic" {}
 module "alarms" {
   source = "./alarms"
   first  = terraform_data.topic.id # reported
-  second = terraform_data.topic.id # reported
+  second = terraform_data.topic.id # silent: one failing expression blames one argument
   unused = terraform_data.topic.id
 }
 #- alarms/main.tf
@@ -125,3 +125,14 @@ module "net" {
 #- net/main.tf
 variable "zones" { type = list(string) }
 output "first" { value = var.zones[0] }
+
+### Only one instance of a call passes an ID for a `count`
+resource "terraform_data" "topic" {}
+module "alarm" {
+  source   = "./alarm"
+  for_each = { web = terraform_data.topic.id, mail = "" }
+  topic    = each.value # reported
+}
+#- alarm/main.tf
+variable "topic" { type = string }
+resource "terraform_data" "alarm" { count = var.topic != "" ? 1 : 0 }
