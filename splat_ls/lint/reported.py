@@ -5,8 +5,7 @@
     plan          the failure                 the file, or the default   warning    for a shape, only advice
     call          the argument, with a note   the block, and the file    warning *  none
 
-* It's an error if a splat has the wrong type for any input, and only information if the module fails for any caller
-  and reports that itself.
+* It's an error if a splat has the wrong type for any input.
 """
 
 from __future__ import annotations
@@ -80,25 +79,18 @@ def at_argument(
     caller = argument.module
     failure = problem.failure
     inner = reported.violation
-    is_left_to_module = in_module is not None and in_module.is_for_any_caller
     variables = []
-    if not is_left_to_module and failure.recurs_from(caller) is None:
+    if failure.recurs_from(caller) is None:
         variables = [name for name in sorted(caller.variables_read(argument.placed)) if tfvars_files(caller, [name])]
-    lead = f"The {_failing_block(failure)} fails" if is_left_to_module else _blame(problem, argument)
     violation = Violation(
         argument.root,
-        f"{lead}: {as_clause(inner.message or inner.condition)}",
+        f"{_blame(problem, argument)}: {as_clause(inner.message or inner.condition)}",
         origin=failure.attribute.code_of(inner.context.node),
         span=argument.root.short_span,
         cause=in_module.cause if in_module else None,
         variables=tuple(variables),
     )
-    if is_left_to_module:
-        severity = Severity.INFORMATION
-    elif is_wrong_splat_for_any_input(problem, argument):
-        severity = Severity.ERROR
-    else:
-        severity = Severity.WARNING
+    severity = Severity.ERROR if is_wrong_splat_for_any_input(problem, argument) else Severity.WARNING
     called_code = in_module.code if in_module else None
     return Reported(reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code)
 

@@ -26,7 +26,6 @@ class CalledCause(Record):
 
     cause: SharedCause
     code: str
-    is_for_any_caller: bool = True
 
 
 def follows_from_wrong_shape(site: ErrorSite, rules: Sequence[Rule]) -> bool:

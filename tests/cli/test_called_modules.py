@@ -36,7 +36,23 @@ def test_a_module_that_fails_with_its_defaults(splat_ls):
 def test_a_module_that_fails_for_any_caller(splat_ls):
     splat_ls.write({"main.tf": CALL % "", "m/main.tf": TYPO % ""})
     message = "The module's `terraform_data.a` fails: the elements have no `nmae`"
-    assert found(splat_ls, "main.tf") == [("information", "unknown-attribute", message)]
+    assert found(splat_ls, "main.tf") == [("warning", "unknown-attribute", message)]
+    assert splat_ls("check main.tf --fail-level warning").status == 1
+
+
+def test_an_unknown_count_in_an_installed_module(splat_ls):
+    record = {"Key": "m", "Source": "example/net/generic", "Version": "1.0.0", "Dir": ".terraform/modules/m"}
+    child = 'resource "terraform_data" "a" {}\nresource "terraform_data" "b" { count = length(terraform_data.a.id) }\n'
+    splat_ls.write(
+        {
+            "main.tf": 'module "m" { source = "example/net/generic" }\n',
+            ".terraform/modules/modules.json": json.dumps({"Modules": [record]}),
+            ".terraform/modules/m/main.tf": child,
+        }
+    )
+    message = "The module's `terraform_data.b` fails: `count` must be known before apply"
+    assert found(splat_ls) == [("warning", "count-unknown", message)]
+    assert found(splat_ls, "--ignore type-mismatch") == [("warning", "count-unknown", message)]
 
 
 @pytest.mark.parametrize(

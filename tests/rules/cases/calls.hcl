@@ -75,7 +75,7 @@ output "id" { value = upper(var.id) }
 
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information count-unknown: The module's `terraform_data.this` fails: `count` must be known before apply
+#>         ^^^^^^^^^ warning count-unknown: The module's `terraform_data.this` fails: `count` must be known before apply
   id     = terraform_data.single.id
 }
 #- child/main.tf
@@ -220,7 +220,8 @@ resource "terraform_data" "this" { count = 1 - var.on }
 module "child" {
   source = "./child"
   names  = ["a"]
-#>         ^^^^^ information map-splat: The module's `output.ids` fails: `terraform_data.this` uses `for_each`, so it's a map, not a list
+#>         ^^^^^ warning map-splat: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it's a map, not a list
+#>         ^^^^^ warning wrong-instance-key: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it needs a key
 }
 #- child/main.tf
 variable "names" { type = set(string) }
@@ -239,7 +240,7 @@ output "count" { value = length(var.names) }
 ### A list for a variable without a type
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
+#>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
 }
@@ -323,7 +324,7 @@ output "id" { value = 1 }
 ### A fix has to work in the module
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
+#>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   ids    = terraform_data.site[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
@@ -413,7 +414,7 @@ module "remote" {
 ### Of two failures in one attribute, the second is the argument's
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: can't insert a list into a string
+#>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: can't insert a list into a string
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: can't insert a list into a string
 }
@@ -478,7 +479,7 @@ check "id" {
 ### The argument isn't to blame if the variable's type doesn't fit the module
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
+#>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   ids    = terraform_data.three[*].id
 }
 #- child/main.tf
@@ -706,7 +707,7 @@ output "size" { value = var.on ? 1 : 0 }
 ### The module's own call is to blame
 module "child" {
   source = "./child"
-#>         ^^^^^^^^^ information type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
+#>         ^^^^^^^^^ warning type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
   id     = terraform_data.three[*].id
 }
 #- child/main.tf
