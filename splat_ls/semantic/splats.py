@@ -6,7 +6,7 @@ from functools import cached_property
 
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.splat.render import equivalent_steps, one_line
-from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites
+from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites, step_name
 from splat_ls.syntax.nodes import IndexStep, Step, Traversal
 from splat_ls.text.record import Record
 from splat_ls.text.span import Span
@@ -53,6 +53,15 @@ class Splat(Record, dict=True):
     def always_wraps(self) -> bool:
         """Whether the source is a single value that's never null, like a resource without `count`."""
         return self.role is Role.SINGLE and self.source_value.null is Nullness.NEVER
+
+    @property
+    def may_be_of_map(self) -> bool:
+        """Whether the source can have any keys, so that only its value tells: `merge(var.untyped, var.more)[*].id`."""
+        source = self.source_value
+        if not source.is_map or source.element is None or source.is_closed or source.resource_type:
+            return False
+        steps = self.site.each_steps
+        return not steps or step_name(steps[0]) not in (source.known_attributes or ())
 
     @property
     def source_code(self) -> str:

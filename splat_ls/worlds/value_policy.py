@@ -26,6 +26,7 @@ from splat_ls.semantic.readers import decides_instances
 from splat_ls.semantic.references import local_of, resolved_path
 from splat_ls.semantic.splats import Splat
 from splat_ls.sources.declaration import Declaration, tfvars_address
+from splat_ls.splat.site import Role
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, IndexStep, Traversal, has_splat, walk
 from splat_ls.value.failure import Failure, FailureKind
@@ -120,6 +121,8 @@ def _weakest_source(site: ErrorSite) -> _Source:
     """Returns the least likely kind of value that counts for a failure."""
     if site.failure.kind is FailureKind.COMPUTED:
         return _Source.PLACEHOLDER  # With `extra = []`, `toset(concat(var.extra, x[*].id))` is just as unknown.
+    if site.splat and site.splat.role is Role.MAP:
+        return _Source.PLACEHOLDER  # `merge(var.subnets, var.extra)[*].cidr` is wrong, whatever `extra = {}` becomes.
     if is_switched_off(site):
         return _Source.BLANK  # `count = var.name != "" ? 1 : 0` makes a switch of `""`.
     if _is_of_splat(site):

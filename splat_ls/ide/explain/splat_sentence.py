@@ -68,6 +68,8 @@ def _of_single(splat: Splat) -> str:
     result = _read_from(splat.each_code, source)
     if splat.site.rest:
         return f"{result}, which is a single {kind}"  # `aws_vpc.main.*.id[0]`
+    if splat.source_value.null is Nullness.NEVER and splat.may_be_of_map:
+        return f"a list with one element: {source} is a map or an object, not a list"
     if splat.source_value.null is Nullness.NEVER:
         return f"a list with one element: {source} is a single {kind}"
     if block:

@@ -4,12 +4,8 @@ locals { a = merge(var.any, { name = "a" })[*].name }
 #> unsafe: Use `[merge(var.any, { name = "a" }).name]`
 
 locals { a = merge(var.any, { name = "a" })[*].port }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(var.any, { name = "a" })` is a single value
-#> unsafe: Use `[merge(var.any, { name = "a" }).port]`
 
 locals { a = merge(var.any.defaults, var.any.overrides)[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…var.any.defaults, var.any.overrides)` is a single value
-#> unsafe: Use `[merge(var.any.defaults, var.any.overrides).name]`
 
 locals { a = merge(var.sites, { name = { name = "a" } })[*].name }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…var.sites, { name = { name = "a" } })` is a single value

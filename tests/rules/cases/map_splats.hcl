@@ -190,43 +190,35 @@ resource "other_thing" "this" {
   }
 }
 
-### A map of objects stays a map in `merge` with an untyped argument
+### An untyped `merge` is judged by its value
 variable "extra" { default = {} }
 locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…a" }, b = { cidr = "b" } }, var.extra)` is an object, not a list
-#> unsafe: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
-#> update: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
-#> update: Use `{ for k, o in …a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : k => o.cidr }` (keeps the keys)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: With the default of `var.extra`, `…a" }, b = { cidr = "b" } }, var.extra)` is an object, not a list
+#> manual: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
+#> manual: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
+#> manual: Use `{ for k, o in …a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : k => o.cidr }` (keeps the keys)
 
-locals { a = merge(merge(terraform_data.site, var.any), var.any)[*].id }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…terraform_data.site, var.any), var.any)` is an object, not a list
-#> manual: Use `values(merge(merge(terraform_data.site, var.any), var.any))[*].id`
-#> manual: Use `[for o in merge(merge(terraform_data.site, var.any), var.any) : o.id]`
-#> manual: Use `{ for k, o in merge(merge(terraform_data.site, var.any), var.any) : k => o.id }` (keeps the keys)
-
-locals { a = merge([for name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…net : "${name}-${key}" => subnet }]...)` is an object, not a list
-#> manual: Use `values(…name, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...))[*].cidr`
-#> manual: Use `[for o in …, net in var.any : { for key, subnet in net : "${name}-${key}" => subnet }]...) : o.cidr]`
-#> manual: Use `{ for k, o in …y, subnet in net : "${name}-${key}" => subnet }]...) : k => o.cidr }` (keeps the keys)
-
-### So does a `map(any)`, unless its default has the key
-variable "subnets" { type = map(any) }
-variable "extra" {
-  type    = map(any)
-  default = {}
-}
+variable "subnets" {}
+variable "extra" { default = {} }
 locals { a = merge(var.subnets, var.extra)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.subnets, var.extra)` is a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: With terraform.tfvars, `merge(var.subnets, var.extra)` is an object, not a list
 #> manual: Use `values(merge(var.subnets, var.extra))[*].cidr`
 #> manual: Use `[for o in merge(var.subnets, var.extra) : o.cidr]`
 #> manual: Use `{ for k, o in merge(var.subnets, var.extra) : k => o.cidr }` (keeps the keys)
+#- terraform.tfvars
+subnets = { web = { cidr = "10.0.1.0/24" } }
 
-variable "backup" {
-  type    = map(any)
-  default = { name = "nightly" }
-}
-locals { a = merge(var.backup, var.any)[*].name }
+variable "defaults" { default = { cidr = "10.0.1.0/24" } }
+variable "extra" { default = {} }
+locals { a = merge(var.defaults, var.extra)[*].cidr }
+
+### Without a value, it may be a map or one object
+locals { a = merge(terraform_data.site, var.any)[*].id }
+
+locals { a = merge(var.any, var.any)[*] }
+
+variable "subnets" { type = map(any) }
+locals { a = merge(var.subnets, var.subnets)[*].cidr }
 
 ### Untyped members may have the key, so `--unsafe` needs a plan that the fix repairs
 variable "subnets" { type = map(any) }
@@ -245,45 +237,6 @@ locals { a = var.subnets[*].cidr }
 #> unsafe: Use `values(var.subnets)[*].cidr`
 #> update: Use `[for o in var.subnets : o.cidr]`
 #> update: Use `{ for k, o in var.subnets : k => o.cidr }` (keeps the keys)
-
-variable "subnets" {
-  type    = map(any)
-  default = { a = { name = "a" } }
-}
-variable "extra" { default = {} }
-locals { a = merge(var.subnets, var.extra)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(var.subnets, var.extra)` is a map, not a list
-#> manual: Use `values(merge(var.subnets, var.extra))[*].cidr`
-#> manual: Use `[for o in merge(var.subnets, var.extra) : o.cidr]`
-#> manual: Use `{ for k, o in merge(var.subnets, var.extra) : k => o.cidr }` (keeps the keys)
-
-### Defaults with a string in them are one object
-variable "defaults" {
-  type    = map(any)
-  default = { zone = "a" }
-}
-variable "overrides" {
-  type    = map(any)
-  default = {}
-}
-locals { a = merge(var.defaults, var.overrides)[*].cidr }
-
-### An object with an object in it isn't a map
-locals { a = merge({ timeouts = { create = "1m" } }, var.any)[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…create = "1m" } }, var.any)` is a single value
-#> unsafe: Use `[merge({ timeouts = { create = "1m" } }, var.any).name]`
-
-locals { a = merge({ for key, value in var.any : key => value }, { name = "a" })[*].port }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…any : key => value }, { name = "a" })` is a single value
-#> unsafe: Use `[merge({ for key, value in var.any : key => value }, { name = "a" }).port]`
-
-locals { a = merge(var.any, { tags = var.tags })[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(var.any, { tags = var.tags })` is a single value
-#> unsafe: Use `[merge(var.any, { tags = var.tags }).name]`
-
-locals { a = merge({ for key, value in var.any : key => value if value != null }, { zones = ["a"] })[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…if value != null }, { zones = ["a"] })` is a single value
-#> unsafe: Use `[merge({ for key, value in var.any : key => value if value != null }, { zones = ["a"] }).name]`
 
 ### A `map(any)` that's null in tfvars may be one object elsewhere
 variable "backup" { type = map(any) }
