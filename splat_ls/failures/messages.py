@@ -8,6 +8,7 @@ from typing import Final
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.failures.map_keys import skipped_key
 from splat_ls.failures.phrases import as_clause, as_code, short_code
+from splat_ls.failures.quoting import may_quote
 from splat_ls.failures.type_words import (
     a_kind,
     contrast,
@@ -19,7 +20,6 @@ from splat_ls.failures.type_words import (
 )
 from splat_ls.functions.signatures import signature
 from splat_ls.intent.single_objects import intended_block, is_assigned_block
-from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import exact_address
 from splat_ls.splat.render import equivalent_steps, one_line
@@ -28,7 +28,6 @@ from splat_ls.syntax.nodes import (
     Binary,
     Call,
     Conditional,
-    Expression,
     For,
     IndexStep,
     Keyword,
@@ -46,7 +45,7 @@ from splat_ls.text.record import Record
 from splat_ls.value.convert import Fit, fit
 from splat_ls.value.failure import Demand, FailureKind
 from splat_ls.value.guard import GuardKind
-from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.shown import Detail
 from splat_ls.value.type import UNTYPED, Kind, Type
 from splat_ls.value.value import Nullness, Tristate, Value
 
@@ -275,11 +274,8 @@ def _describe_results(site: ErrorSite) -> str:
     failure = site.failure
     assert failure.expected
     node = failure.node
-    if (
-        isinstance(node, Conditional)
-        and _may_name_keys(site.context, node.yes)
-        and _may_name_keys(site.context, node.no)
-    ):
+    results = [site.context.value(node.yes), site.context.value(node.no)] if isinstance(node, Conditional) else []
+    if results and all(may_quote(result, Detail.TYPE, site.attribute) for result in results):
         if difference := innermost_difference(failure.expected, failure.actual):
             path = as_code(difference.path)
             return f"{path} is {difference.actual} in one result, but {difference.expected} in the other"
@@ -290,12 +286,6 @@ def _describe_results(site: ErrorSite) -> str:
     if actual == expected:
         return "The results have different types"
     return f"One result is {actual}, the other {expected}"
-
-
-def _may_name_keys(context: Context, node: Expression) -> bool:
-    """Returns whether a message may show the keys at any depth of a node's value."""
-    may_have_tfvars = context.module.world is not World.ANY_CALLER
-    return may_show(context.value(node), Detail.TYPE, from_tfvars=may_have_tfvars)
 
 
 def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:

@@ -106,10 +106,7 @@ def _blame(problem: CallProblem, argument: AttributeContext) -> str:
     if problem.variable != problem.argument:  # Another value may fail, too: `concat([{ nmae = "a" }], var.env)`.
         return f"The {block} fails with the default of {as_code(problem.variable)}"
 
-    caller = argument.module
-    entry = None
-    if not tfvars_files(caller, caller.variables_read(argument.placed)):  # Even the keys in tfvars may be secret.
-        entry = failing_entry(failure, AttributeContext(without_placeholders(failure, caller), argument.placed))
+    entry = failing_entry(failure, AttributeContext(without_placeholders(failure, argument.module), argument.placed))
     culprit = as_code(problem.variable + entry) if entry else "This"
     return f"{culprit} makes the {block} fail"
 

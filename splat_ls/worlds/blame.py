@@ -7,13 +7,14 @@ from typing import Final
 
 from splat_ls.failures.absence import is_absence, is_switched_off
 from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.quoting import may_quote
 from splat_ls.module.module import Module
 from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal, quoted
 from splat_ls.value.failure import FailureKind
-from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.shown import Detail
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value
 from splat_ls.worlds.call_failures import Evidence, InnerFailure
@@ -73,7 +74,8 @@ def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | No
     assert child  # The failure is in there.
     if child.value(argument.child_variable).type.kind is Kind.OBJECT:
         return None  # An attribute that's left out gets its default, which may fail too.
-    if not may_show(call.called_by(argument.module).value(argument.child_variable), Detail.KEYS):
+    received = call.called_by(argument.module).value(argument.child_variable)  # The variable may be sensitive.
+    if not may_quote(received, Detail.KEYS, argument):
         return None
 
     def fails_with(kept: Iterable[int]) -> bool:

@@ -8,10 +8,11 @@ from pathlib import PurePath
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
+from splat_ls.failures.quoting import may_quote_variable
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.sources.declaration import tfvars_address
-from splat_ls.value.shown import Detail, may_show, shown
+from splat_ls.value.shown import shown
 
 _WIDTH: Final = 20
 
@@ -51,11 +52,10 @@ def describe_values(module: Module, variables: Sequence[str]) -> str:
 
 
 def _state(module: Module, variable: str) -> str | None:
-    """Returns a variable's value for a message, None if it's long or may be secret, as any text in tfvars may."""
-    value = module.by_default.value(variable)
-    from_tfvars = module.declaration(tfvars_address(variable)) is not None
-    if not may_show(value, Detail.VALUE, from_tfvars=from_tfvars):
+    """Returns a variable's value for a message, None if it's long or may be secret."""
+    if not may_quote_variable(module.by_default, variable):
         return None
+    value = module.by_default.value(variable)
     text = shown(value, _WIDTH)
     if text is None:
         return None
