@@ -14,9 +14,10 @@ from typing import Final
 
 from splat_ls.sources.file_names import local_path
 from splat_ls.sources.module_index import ModuleCall
+from splat_ls.sources.versions import allows_version
 from splat_ls.text.record import Record, replace
 from splat_ls.workspace.files import Unreadable, file_key, read_text
-from splat_ls.workspace.module_sources import allows_version, is_same_source
+from splat_ls.workspace.module_sources import is_same_source
 
 _DEFAULT_DATA_FOLDER: Final = ".terraform"
 _MANIFEST: Final = "modules.json"
