@@ -10,7 +10,7 @@ from functools import partial
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.message import Message
-from splat_ls.lint.rule import Category, Rule, Topic, Violation
+from splat_ls.lint.rule import Category, Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.validation.validate_fix import Depth, valid_fixes
 from splat_ls.module.module import Module
@@ -94,9 +94,8 @@ def _without_sources(finding: Finding) -> Message:
 
 def _fixes_in(working: AttributeContext, finding: Finding, rules: Sequence[Rule], depth: Depth) -> tuple[Fix, ...]:
     """Returns the fixes of a finding that also work in an environment that doesn't have it."""
-    is_about_written_shape = bool(finding.parts.defaults) and Topic.INPUTS not in finding.topics
     edits_cause = finding.cause is not None and finding.cause.has_repair
-    if not finding.menu or is_about_written_shape or edits_cause:
+    if not finding.menu or finding.is_about_written_shape or edits_cause:
         return ()  # Perhaps it's the failing environment that has the wrong shape.
     subject = working.expression_at(finding.span) or working.root
     (fixes,) = valid_fixes(working, [Violation(subject, "", fixes=finding.menu)], rules, depth)

@@ -11,7 +11,7 @@ from typing import Final
 
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.lint.reported import Reported
-from splat_ls.lint.rule import Topic, Violation
+from splat_ls.lint.rule import Violation
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
@@ -43,7 +43,7 @@ def former_codes(reported: Reported) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
     if reported.rule.code in _NEVER_MOVED:
         return
-    lacks_value = reported.problem.lacks_value if reported.problem else Topic.INPUTS in reported.rule.topics
+    lacks_value = reported.problem.lacks_value if reported.problem else reported.rule.explains_absence
     if code := _BY_WORLD.get((reported.world, lacks_value)):
         yield code
     yield from _older_codes(reported.rule.code, reported.violation)

@@ -44,10 +44,6 @@ class Message(Record):
         return replace(self, other_files=tuple(sorted(others))) if self.files else self
 
     @property
-    def depends_on_values(self) -> bool:
-        return bool(self.files or self.defaults or self.condition or self.needs_arguments)
-
-    @property
     def _source(self) -> str | None:
         if self.files:
             return _listed(self.files)

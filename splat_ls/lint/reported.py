@@ -14,7 +14,7 @@ from splat_ls.failures.absence import is_absence
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.failures.shared_cause import cause_in_variables
-from splat_ls.lint.rule import Rule, Topic, Violation
+from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
 from splat_ls.module.variant import World
@@ -47,12 +47,17 @@ class Reported(Record):
     @property
     def is_about_written_shape(self) -> bool:
         """Whether it's about the shape of a default or a value in tfvars. Its context then has those values."""
-        return self.world is World.PLAN and Topic.INPUTS not in self.rule.topics
+        return self.world is World.PLAN and not self.rule.explains_absence
+
+    @property
+    def depends_on_values(self) -> bool:
+        """Whether it may be different in another environment."""
+        return self.world is World.PLAN or self.rule.explains_absence or bool(self.violation.variables)
 
     @property
     def assumes_defaults(self) -> bool:
         """Whether it's about the values of a plan, and those only come from defaults."""
-        if self.world is not World.PLAN and Topic.INPUTS not in self.rule.topics:
+        if self.world is not World.PLAN and not self.rule.explains_absence:
             return False
         return reads_only_defaults(self.violation.context.attribute)
 

@@ -74,6 +74,8 @@ class Caches(Record, eq=False, weakref=True):
     def overlay(self, stale: AbstractSet[str], *, shares: bool = False) -> Caches:
         """Returns the caches for a variant in which some declarations differ."""
         own = self.own.overlay(stale, shares=shares)
-        # As in the module itself, a plan reuses the variant's results that no default affects.
-        by_default = self.by_default.overlay(stale, fallback=own.overlay(stale={DEFAULTS}), shares=shares)
+        # The variant's plan first looks for a result in the module's plan, which is valid unless it's `stale`.
+        # Failing that, the variant's result for any caller will do, unless it depends on a default.
+        without_defaults = own.overlay(stale={DEFAULTS})
+        by_default = self.by_default.overlay(stale, fallback=without_defaults, shares=shares)
         return Caches(own, by_default, calls=self.calls)

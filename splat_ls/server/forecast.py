@@ -32,7 +32,7 @@ class Forecast:
             return _shifted(last.in_all, placed.start) if is_unchanged else None
         if any(other.text == text for other in self._by_place.values()):
             return None  # Its block may have been renamed.
-        if any(finding.parts.depends_on_values for finding in in_first):
+        if any(finding.depends_on_values for finding in in_first):
             return None  # "With dev.tfvars, …" may become "With dev.tfvars and prod.tfvars, …".
         return in_first
 

@@ -13,7 +13,7 @@ from splat_ls.module.variant import Entries
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import PlacedAttribute, attributes_in
 from splat_ls.value.equality import are_equal, quoted
-from splat_ls.value.failure import FailureKind
+from splat_ls.value.failure import Failure, FailureKind
 from splat_ls.value.shown import Detail
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value
@@ -30,30 +30,36 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     in_child = failure.in_called_module
     called = call.called_by(caller)
 
-    def is_needed(name: str) -> bool:
-        return not evidence.accepts(in_child.recurs_from(call.called_by(caller, unknown=name)))
+    def without(name: str) -> Failure | None:
+        return in_child.recurs_from(call.called_by(caller, unknown=name))
 
-    def gives_value(name: str) -> bool:
-        return in_child.recurs_from(call.called_by(caller, unknown=name)) is None
+    def holding_the_value(names: Iterable[str]) -> Iterator[str]:
+        """Yields the variables that the failing value comes from. A switch only leads to it."""
+        return (name for name in names if without(name) is None)
 
     read = _variables_read(in_child.attribute, child)
     arguments = [placed.attribute.name for placed in attributes_in(call.block)]
-    passed = {name: called.value(f"var.{name}") for name in arguments if name in read and is_needed(name)}
-    changed = [name for name in passed if not are_equal(passed[name], child.by_default.value(f"var.{name}"))]
+    needed = [name for name in arguments if name in read and not evidence.accepts(without(name))]
+    values = {name: called.value(f"var.{name}") for name in needed}
+    changed = [name for name in needed if not are_equal(values[name], child.by_default.value(f"var.{name}"))]
     origin = None if in_child.attribute.calls else failure.site.failure.actual.origin  # Not one in another module.
     origins = [name for name in read if origin == f"var.{name}"]
 
     # `create_nat = false` leaves no instance, whatever `zones` is.
-    yield from (name for name in changed if _is_evident_cause(passed[name], failure))
+    yield from (name for name in changed if _is_evident_cause(values[name], failure))
     # The typo is in `rules`, although `name` goes into the keys of the instances.
-    yield from (name for name in origins if name in passed)
+    yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
-        yield from filter(gives_value, changed)  # `create = true` only leads to the typo.
+        yield from holding_the_value(changed)  # `create = true` only leads to the typo.
     # `with_gateway = true` reaches `element(var.ranges, 0)`, which is empty by default.
-    yield from (name for name in changed if passed[name].type.kind is Kind.BOOL)
-    # The call lacks `subnet`, or `size = 0` leaves `range(var.size)` empty. `names` only creates the instances.
-    missing = sorted(read.difference(arguments))
-    yield from filter(gives_value, [*origins, *changed, *passed, *missing])
+    yield from (name for name in changed if values[name].type.kind is Kind.BOOL)
+    # The call lacks `subnet`, whose null fails. `names` only creates the instances.
+    yield from holding_the_value(origins)
+    # `size = 0` leaves `range(var.size)` empty. An argument that only repeats the default comes second.
+    yield from holding_the_value(changed)
+    yield from holding_the_value(needed)
+    # The call lacks `size`, whose default is 0.
+    yield from holding_the_value(sorted(read.difference(arguments)))
     # `mode = "spare"` leads an installed module to `local.spares[0]` of its own empty list.
     yield from changed
 
