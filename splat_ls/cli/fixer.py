@@ -91,7 +91,7 @@ class Fixer:
 
     def reports(self) -> list[Report]:
         """Returns the current findings."""
-        return self._links.merge(report for checked in self._check() for report in checked.reports)
+        return self._links.merge([report for checked in self._check() for report in checked.reports])
 
     def problems(self) -> Problems:
         """Returns the current problems of the files."""
@@ -102,7 +102,7 @@ class Fixer:
         return problems
 
     def _kind(self, report: Report) -> _Kind:
-        return self._links.targets[report.path], report.finding.code, report.finding.message
+        return os.path.realpath(report.path), report.finding.code, report.finding.message
 
     def _fix_of(self, report: Report) -> Fix | None:
         if self._unsafe and self._kind(report) not in self._futile:

@@ -13,6 +13,7 @@ from splat_ls.cli.report import Report
 from splat_ls.lint.finding import Finding
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import replace
+from splat_ls.text.span import Span
 from splat_ls.workspace.links import shared_outside, with_portable_fixes
 
 
@@ -36,7 +37,17 @@ class Links:
     def _shared_outside(self) -> set[str]:
         return shared_outside(self.targets)
 
-    def merge(self, reports: Iterable[Report]) -> list[Report]:
+    def merge(self, reports: Sequence[Report]) -> list[Report]:
+        """Returns each finding once. Those in tfvars files come last; several modules may read such a file."""
+        in_tfvars: dict[tuple[str, Span, str], Report] = {}
+        for report in reports:
+            if report.at_type:
+                place = os.path.realpath(report.path), report.finding.span, report.finding.message
+                in_tfvars.setdefault(place, report)
+        in_code = self._merge_code(report for report in reports if not report.at_type)
+        return in_code + [in_tfvars[place] for place in sorted(in_tfvars)]
+
+    def _merge_code(self, reports: Iterable[Report]) -> list[Report]:
         """Returns each finding of a linked file once, if possible in the target.
 
         A fix is only kept if the finding has it in every module that the file belongs to.

@@ -8,7 +8,7 @@ from typing import Final
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.failures.map_keys import skipped_key
 from splat_ls.failures.phrases import as_clause, as_code, short_code
-from splat_ls.failures.quoting import may_quote
+from splat_ls.failures.quoting import may_quote, place_in_type
 from splat_ls.failures.type_words import (
     a_kind,
     contrast,
@@ -246,11 +246,16 @@ def _describe_mismatch(site: ErrorSite) -> str:
     return _describe_contrast(_requirement(context), expected, actual)
 
 
-def describe_tfvars_misfit(variable: str, expected: Type, actual: Value) -> str:
-    """Returns the sentence for a value that doesn't fit its variable. It only has names from the type."""
-    if missing := missing_names(expected, actual):
-        return f"{as_code(variable)} lacks {missing}"
-    return _describe_misfit(_Requirement(as_code(variable), _TAKES), expected, actual)
+def describe_tfvars_misfit(site: ErrorSite) -> str:
+    """Returns the sentence for an entry in tfvars that doesn't fit its type. It only has names from the type."""
+    failure = site.failure
+    assert failure.expected
+    entry = as_code(place_in_type(site.context))
+    if failure.kind is FailureKind.NULL:
+        return f"{entry} can't be null"
+    if missing := missing_names(failure.expected, failure.actual):
+        return f"{entry} lacks {missing}"
+    return _describe_misfit(_Requirement(entry, _TAKES), failure.expected, failure.actual)
 
 
 def _describe_misfit(requirement: _Requirement, declared: Type, value: Value) -> str:

@@ -9,13 +9,14 @@ It goes by the variables that an attribute reads. Unlike a mark on a value, thos
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import pairwise
 from typing import Final
 
 from splat_ls.module.module import Module
 from splat_ls.module.variant import World
-from splat_ls.semantic.context import AttributeContext
+from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.sources.declaration import tfvars_address
-from splat_ls.syntax.nodes import AttributeStep, Expression, Literal, ObjectItem, key_name, walk
+from splat_ls.syntax.nodes import AttributeStep, Expression, Literal, ObjectItem, Tuple, key_name, walk
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Value
@@ -44,6 +45,21 @@ def may_write(original: str, replacement: str, attribute: AttributeContext) -> b
     if old is None or new is None:
         return False
     return _names(new) <= _names(old) | _OWN_NAMES
+
+
+def place_in_type(entry: Context) -> str:
+    """Names a node in a tfvars file without any of its text, by its place in the type: `var.hosts[*].port`."""
+    place = entry.attribute.child_variable
+    type_ = entry.module.value(place).type
+    for parent, child in pairwise((*entry.parents, entry.node)):
+        if isinstance(parent, Tuple):
+            place += "[*]"
+            type_ = type_.member(parent.items.index(child) if type_.items else None)
+        elif isinstance(parent, ObjectItem) and child is parent.value:
+            name = key_name(parent)
+            place += f".{name}" if name in (type_.attributes or ()) else "[*]"
+            type_ = type_.member(name)
+    return place
 
 
 def _reads_private_text(attribute: AttributeContext) -> bool:

@@ -75,6 +75,9 @@ def _merged(
         parts = replace(finding.parts, files=tuple(alike))
         finding = replace(finding, parts=parts.also_with(versions))
 
+    values = {value for name in alike for value in versions[name].tfvars_values}
+    finding = replace(finding, tfvars_values=tuple(sorted(values)))
+
     menus = [version.menu for version in versions.values()]
     menus += [_fixes_in(attribute, versions[alike[0]], rules, depth) for attribute in working]
     fixes = list(_common_fixes(finding.menu, menus))

@@ -4,6 +4,7 @@ from collections.abc import Hashable, Iterator
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
+from splat_ls.failures.quoting import place_in_type
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
@@ -15,6 +16,7 @@ from splat_ls.semantic.definitions import through_locals
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, ObjectItem, Tuple, key_name
 from splat_ls.text.record import replace
 from splat_ls.text.span import TextEdit
+from splat_ls.value.convert import missing_attribute
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.value.value import unknown_value
 
@@ -23,7 +25,7 @@ _MAX_NESTING: Final = 4
 
 
 class IgnoredAttribute(Rule):
-    """Attribute that a module's variable silently drops.
+    """Attribute that a variable silently drops.
 
     The engine removes every attribute that the variable's type doesn't have. If you misspell an optional attribute,
     the plan succeeds and the module uses the default:
@@ -35,15 +37,15 @@ class IgnoredAttribute(Rule):
 
     Correct the name, or remove the attribute. A corrected name changes what's deployed.
 
-    Only keys that are written in the argument are reported, unless their value is null. A local may have other
-    readers, so its keys are only reported if they're one typo away from an attribute that isn't set.
+    Keys in a call's argument and in tfvars files are reported, unless their value is null. A local may be used
+    elsewhere too, so its keys are only reported if they're one typo away from an attribute that isn't set.
 
     `fix` changes nothing, even with `--unsafe`.
     """
 
     code = "ignored-attribute"
     severity = Severity.WARNING
-    summary = "Attribute that a module's variable silently drops"
+    summary = "Attribute that a variable silently drops"
     examples = """
 variable "wide" {
   type = map(object({ owner = string, budget = number }))
@@ -104,18 +106,33 @@ variable "queues" {
         for literal, type_ in _object_literals(attribute.root, variable.typed.type, seen=set()):
             for item, name, meant in _ignored_keys(literal, type_):
                 if literal.attribute.identity == attribute.identity:
-                    yield _in_argument(literal, type_, item, name, meant)
+                    argument = as_code(attribute.placed.attribute.name)
+                    message = f"The type of {argument} has no {as_code(name)} here, so it's ignored"
+                    yield _at_key(literal, type_, item, message, meant)
                 elif meant:
                     typos[name] = meant
         for name, meant in typos.items():
             message = f"The module ignores {as_code(name)}, which may be a typo for {as_code(meant)}"
             yield Violation(attribute.root, message, span=attribute.root.short_span)
 
+    def check_tfvars(self, value: AttributeContext) -> Iterator[Violation]:
+        variable = value.module.value(value.child_variable)
+        for literal, type_ in _object_literals(value.root, variable.type, seen=set()):
+            if missing_attribute(literal.value(), type_):
+                continue  # That's a `type-mismatch`, and all of its keys may just be one level too deep.
+            for item, _, meant in _ignored_keys(literal, type_):
+                message = f"{as_code(place_in_type(literal))} has no such attribute, so it's ignored"
+                yield _at_key(literal, type_, item, message, meant)
 
-def _in_argument(literal: Context, type_: Type, item: ObjectItem, name: str, meant: str | None) -> Violation:
-    message = f"The type of {as_code(literal.placed.attribute.name)} has no {as_code(name)} here, so it's ignored"
+
+def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant: str | None) -> Violation:
+    name = key_name(item)
+    assert name is not None
     span = literal.span(item.key)
-    rename = Fix(name, meant, edits=(TextEdit(span, meant),)) if meant else None
+    rename = None
+    if meant:
+        is_quoted = literal.placed.text_of(item.key).startswith('"')  # As it must be in JSON.
+        rename = Fix("", meant, edits=(TextEdit(span, f'"{meant}"' if is_quoted else meant),))
     # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
     declared = type_.attributes or {}  # These tell the object types in one variable apart.
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))

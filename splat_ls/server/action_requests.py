@@ -142,8 +142,7 @@ class CodeActions:
     def _convert(self, action: Action, file: File) -> types.CodeAction:
         diagnostic = None
         if action.finding:
-            origin = self._files.origin(file.module, action.finding)
-            diagnostic = to_lsp.diagnostic(action.finding, file.mapper, origin)
+            diagnostic = to_lsp.diagnostic(action.finding, file.mapper, self._files.notes(file.module, action.finding))
         if action.unresolved is None or action.disabled:
             return to_lsp.code_action(action, diagnostic, self._workspace_edit(action.edits), self._client)
         converted = to_lsp.code_action(action, diagnostic, None, self._client)

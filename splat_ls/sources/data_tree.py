@@ -27,7 +27,7 @@ class ReadError(Record):
 
 
 class DataTree(Tree):
-    """It keeps the file's own text, to tell when it changes. So it can't be edited, and its offsets are of no use."""
+    """It keeps the file's own text, to tell when it changes. It can't be edited, and only tfvars have real offsets."""
 
     def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool = False) -> None:
         super().__init__(Document(text))

@@ -12,7 +12,7 @@ from splat_ls.sources.file_names import is_lock_file, is_override
 from splat_ls.syntax.items import Attribute, Block, Body, PlacedAttribute, Section
 from splat_ls.syntax.nodes import Expression
 from splat_ls.text.record import Record, replace
-from splat_ls.text.span import RelOffset, Span
+from splat_ls.text.span import Offset, RelOffset, Span
 from splat_ls.value.value import Value
 
 
@@ -105,7 +105,7 @@ class Declaration(Record, eq=False, dict=True):
     def span(self) -> Span:
         """The block's header or the name of an attribute, counted from the start of the section."""
         if not self.block.labels:
-            return Span(self.start, self.start + len(self.arguments["value"].name))
+            return self.arguments["value"].name_span.shifted(self.start)
         header = self.section.text[self.start : self.block.body_start].rstrip("{").rstrip()
         return Span(self.start, self.start + len(header))
 
@@ -145,7 +145,8 @@ def nested_blocks(block: Block, type_: str) -> list[Block]:
 def owner_address(placed: PlacedAttribute) -> str | None:
     """Returns the address of the declaration that an attribute is, or is a part of."""
     top = placed.blocks[0]
-    return f"local.{placed.attribute.name}" if top.type == "locals" else block_address(top)
+    root = _NAMED_VALUES.get(top.type)
+    return f"{root}.{placed.attribute.name}" if root else block_address(top)
 
 
 def called_name(placed: PlacedAttribute) -> str | None:
@@ -166,9 +167,14 @@ def tfvars_address(variable: str) -> str:
     return f"{VALUES}.{variable.removeprefix('var.')}"
 
 
+def values_block(attributes: Sequence[tuple[Offset, Attribute]]) -> Block:
+    """Returns the block that stands for a tfvars file. Its attributes are placed from the start of the file."""
+    return Block(VALUES, labels=(), start=0, body_start=0, body=lambda: Body(attributes, ()))
+
+
 def unknown_tfvars_value(address: str, path: str) -> Declaration:
     """Returns a declaration without a value, for a variable that a tfvars file may set."""
-    block = Block(VALUES, labels=(), start=0, body_start=0, body=lambda: Body((), ()))
+    block = values_block(())
     return Declaration(address, path, Section("", block, lookahead=0), block, start=0, read=dict)
 
 

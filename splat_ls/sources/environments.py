@@ -50,6 +50,10 @@ class Environments(Record, dict=True):
         values = {file: dict(_values(file, settable)) for file in self.candidates}
         return {file: own for file, own in values.items() if own}
 
+    @property
+    def checked_files(self) -> list[TfvarsFile]:
+        return list(islice(self.files, MAX_ENVIRONMENTS))
+
     @cached_property
     def checked(self) -> Mapping[str, Values]:
         """The values of each environment, by its name.
@@ -59,7 +63,8 @@ class Environments(Record, dict=True):
         """
         surely_set = {file: _surely_set(file, own) for file, own in self.files.items()}
         checked = {}
-        for file, own in islice(self.files.items(), MAX_ENVIRONMENTS):
+        for file in self.checked_files:
+            own = self.files[file]
             unknown: dict[str, Declaration] = {}
             for other, values in self.files.items():
                 if surely_set[other].isdisjoint(own):

@@ -1,4 +1,4 @@
-"""Reads the declarations in JSON files. Their nodes have no spans, so they can't be linted.
+"""Reads the declarations in JSON files. Only the values in tfvars know their place in the file.
 
 Source: Terraform's manual, "JSON Configuration Syntax", and HCL's json/spec.md.
 """
@@ -6,22 +6,27 @@ Source: Terraform's manual, "JSON Configuration Syntax", and HCL's json/spec.md.
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
 from splat_ls.sources.data_tree import ReadError
-from splat_ls.sources.declaration import LABELS, VALUES
+from splat_ls.sources.declaration import LABELS, values_block
 from splat_ls.syntax import nodes
 from splat_ls.syntax.items import Attribute, Block, Body
 from splat_ls.syntax.nodes import Expression
 from splat_ls.syntax.parser import parse_expression, parse_template
-from splat_ls.text.span import Span
+from splat_ls.text.record import replace
+from splat_ls.text.span import Offset, RelOffset, Span
 
 _INNER: Final = {"lifecycle": 0, "required_providers": 0, "dynamic": 1}
 """The nested blocks that matter, with their number of labels. Without a schema, the others look like attributes."""
 
 _COMMENT: Final = "//"
+
+_TOKEN: Final = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|[][{}]|[^][{}\s,:]+')
+"""A string, a bracket or another value in valid JSON. `json` doesn't tell where it read one."""
 
 _NOTHING: Final = nodes.Variable(0, 0, "")
 """Stands for a template that doesn't parse. No declaration has this name, so it's unknown."""
@@ -53,11 +58,25 @@ def json_values(text: str) -> list[Block] | ReadError:
         return content
     if not isinstance(content, _Object):
         return ReadError("Expected a JSON object", line=1)
-    return [_block(VALUES, labels=(), body=content)]
+    return [values_block([(start, entry) for start, entry in _entries(text) if entry.name != _COMMENT])]
+
+
+def _entries(text: str) -> Iterator[tuple[Offset, Attribute]]:
+    """Yields the members of a valid JSON object, each after its start."""
+    end = text.index("{") + 1
+    while True:
+        tokens = _TOKEN.finditer(text, end)
+        key = next(tokens)
+        if key[0] == "}":
+            return
+        value_start = next(tokens).start()
+        _, end = json.JSONDecoder().raw_decode(text, value_start)
+        code = text[key.start() : end]
+        yield key.start(), _JsonAttribute(code, json.loads(key[0]), value_start - key.start(), read_string=_text)
 
 
 def key_span(text: str, keys: Sequence[str]) -> Span:
-    """Returns the first place that has a key after the keys above it. `json` doesn't tell where it read one."""
+    """Returns the first place that has a key after the keys above it."""
     span = Span(0, 0)
     for key in map(json.dumps, keys):
         start = text.find(f"{key}:", span.end)
@@ -108,9 +127,9 @@ def _block(kind: str, labels: tuple[str, ...], body: _Object) -> Block:
 
 
 def _body(kind: str, body: _Object) -> Body:
-    inner = {} if kind in ("locals", VALUES) else _INNER
+    inner = {} if kind == "locals" else _INNER
     names = [name for name in body if name != _COMMENT and name not in inner]
-    attributes = [(0, _JsonAttribute(name, body[name], _string_reader(kind, name))) for name in names]
+    attributes = [(0, _JsonAttribute(json.dumps(body[name]), name, 0, _string_reader(kind, name))) for name in names]
     return Body(attributes, list(_blocks(body, inner)))
 
 
@@ -118,35 +137,39 @@ def _string_reader(kind: str, name: str) -> Callable[[str], Expression]:
     """Returns the function that reads the strings in an attribute."""
     if name == "type" and kind in ("variable", "output"):
         return _type
-    if kind in ("variable", VALUES):
+    if kind == "variable":
         return _text  # `"default": "${a}"` is no template.
     return _template
 
 
 class _JsonAttribute(Attribute):
-    def __init__(self, name: str, content: Any, read_string: Callable[[str], Expression]) -> None:
-        super().__init__(json.dumps(content), name, 0)
-        self._content = content
+    def __init__(self, text: str, name: str, value_start: RelOffset, read_string: Callable[[str], Expression]) -> None:
+        super().__init__(text, name, value_start)
         self._read_string = read_string
 
     @cached_property
     def value(self) -> Expression | None:
-        return self._expression(self._content)
+        tokens = _TOKEN.finditer(self.text, self.value_start)
+        return self._expression(next(tokens), tokens)
 
-    def _expression(self, content: Any) -> Expression:
-        match content:
-            case str():
-                return self._read_string(content)
-            case list():
-                return nodes.Tuple(0, 0, tuple(map(self._expression, content)))
-            case dict():
-                keys = map(self._read_string, content)
-                values = map(self._expression, content.values())
-                return nodes.Object(0, 0, tuple(map(partial(nodes.ObjectItem, 0, 0), keys, values)))
-            case bool() | None:
-                return nodes.Keyword(0, 0, json.dumps(content))
-            case _:
-                return nodes.Number(0, 0, json.dumps(content))
+    def _expression(self, first: re.Match[str], tokens: Iterator[re.Match[str]]) -> Expression:
+        """Reads a value, given its first token and those after it."""
+        start, end = first.span()
+        if first[0].startswith('"'):
+            return replace(self._read_string(json.loads(first[0])), start=start, end=end)
+        if first[0] in ("true", "false", "null"):
+            return nodes.Keyword(start, end, first[0])
+        if first[0] not in ("[", "{"):
+            return nodes.Number(start, end, first[0])
+
+        parts = []
+        while (token := next(tokens))[0] not in ("]", "}"):
+            parts.append(self._expression(token, tokens))
+        if first[0] == "[":
+            return nodes.Tuple(start, token.end(), tuple(parts))
+        pairs = zip(parts[::2], parts[1::2], strict=True)
+        items = [nodes.ObjectItem(key.start, value.end, key, value) for key, value in pairs]
+        return nodes.Object(start, token.end(), tuple(items))
 
 
 def _type(text: str) -> Expression:

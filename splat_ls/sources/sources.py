@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import Generic, Protocol, TypeAlias, TypeVar
 from weakref import WeakKeyDictionary
 
+from splat_ls.sources.data_tree import holds_values
 from splat_ls.sources.declaration import VALUES
 from splat_ls.sources.environments import Environments, TfvarsFile
 from splat_ls.sources.file_names import Tool, is_module_file
@@ -54,6 +55,12 @@ class Sources(Generic[M_co]):
     @cached_property
     def environments(self) -> Environments:
         return Environments(self._candidates(), self.index.addresses)
+
+    @cached_property
+    def tfvars(self) -> Mapping[str, Tree]:
+        """The tfvars files of all plans, by path."""
+        loaded = {path: tree for path, tree in self.index.trees.items() if holds_values(tree)}
+        return loaded | {file.path: file.tree for file in self.environments.checked_files}
 
     def is_in_tfvars(self, address: str) -> bool:
         """Returns whether any plan gets a value for an address such as `tfvars.zones`."""

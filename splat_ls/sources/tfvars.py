@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from splat_ls.sources.data_tree import ReadError
-from splat_ls.sources.declaration import VALUES
+from splat_ls.sources.declaration import VALUES, values_block
 from splat_ls.syntax.items import Attribute, Block
 from splat_ls.syntax.lexer import lex
 from splat_ls.syntax.nodes import Traversal, Variable
@@ -22,7 +22,7 @@ def hcl_values(text: str) -> list[Block] | ReadError:
     attributes = [(start - len(header), attribute) for start, attribute in block.attributes]
     for offset, reason in _errors(text, attributes):
         return ReadError(reason, line=text.rstrip().count("\n", 0, offset) + 1)
-    return [block]
+    return [values_block(attributes)]
 
 
 def _errors(text: str, attributes: Iterable[tuple[Offset, Attribute]]) -> Iterator[tuple[Offset, str]]:
@@ -36,6 +36,8 @@ def _errors(text: str, attributes: Iterable[tuple[Offset, Attribute]]) -> Iterat
             yield start + offset, reason
         names.add(attribute.name)
         previous_end = start + len(attribute.text)
+        if previous_end > len(text):  # It has taken the brace that `hcl_values` adds.
+            yield start, "A `{` in this value isn't closed"
     yield from _stray_code(text, previous_end, len(text))
 
 

@@ -7,8 +7,7 @@ A failure counts if it recurs once the placeholders are unknown. What's a placeh
     a default of `""`                                             only counts if it switches a block off
     a default of `[]` or `{}`; text that stands for a number      never counts
 
-Two findings need no failure: the splat of a list that's null by default (`may_splat_null`), and a value in tfvars that
-doesn't fit its type (`tfvars_misfit`).
+One finding needs no failure: the splat of a list that's null by default (`may_splat_null`).
 """
 
 from __future__ import annotations
@@ -16,24 +15,21 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
 
-from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.failures.absence import is_switched_off
 from splat_ls.failures.error_site import ErrorSite, failures_at
 from splat_ls.module.module import Module
-from splat_ls.module.variables import fitting_value
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.readers import decides_instances
 from splat_ls.semantic.references import local_of, resolved_path
 from splat_ls.semantic.splats import Splat
-from splat_ls.sources.declaration import Declaration, tfvars_address
+from splat_ls.sources.declaration import tfvars_address
 from splat_ls.splat.site import Role
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, IndexStep, Traversal, has_splat, walk
 from splat_ls.value.failure import Failure, FailureKind
 from splat_ls.value.guard import GuardKind
-from splat_ls.value.scope import Scope
-from splat_ls.value.type import NUMBER, STRING, Kind
-from splat_ls.value.value import Nullness, Value, object_value, tuple_value, unknown_value
+from splat_ls.value.type import NUMBER, Kind
+from splat_ls.value.value import Nullness, Value
 
 
 class _Source(IntEnum):
@@ -95,26 +91,6 @@ def may_splat_null(splat: Splat) -> bool:
     if context.module.is_in_tfvars(source.origin or "") and all(failure.is_certain for failure in in_plan):
         return False  # Each plan works, or gets a finding that names its file.
     return source.null is Nullness.DEFAULT and not _is_tested(splat)
-
-
-def tfvars_misfit(module: Module, variable: Declaration) -> Value | None:
-    """Returns the value that a tfvars file gives a variable, if it doesn't fit the variable's type."""
-    given = module.declaration(tfvars_address(variable.address))
-    written = given.expression("value") if given else None
-    if written is None or variable.typed is None or variable.is_broken:
-        return None
-    value = _without_text(evaluate(written, Scope()))
-    return value if value.error is None and fitting_value(variable, value) is None else None
-
-
-def _without_text(value: Value) -> Value:
-    """Makes all strings unknown, since they may stand for anything: `port = "<fill in>"`."""
-    if isinstance(value.data, str):
-        return unknown_value(STRING)
-    members = [_without_text(member) for member in value.members]
-    if not members:
-        return value
-    return object_value(dict(zip(value.names, members, strict=True))) if value.names else tuple_value(members)
 
 
 def _weakest_source(site: ErrorSite) -> _Source:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Iterable, Sequence
-from pathlib import PurePath
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
 from splat_ls.failures.quoting import may_quote_variable
+from splat_ls.module.locations import TfvarsValue
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.sources.declaration import tfvars_address
@@ -17,18 +16,18 @@ from splat_ls.value.shown import shown
 _WIDTH: Final = 20
 
 
-def tfvars_files(module: Module, variables: Iterable[str]) -> tuple[str, ...]:
-    """Returns the files that set some variables, by their path from the module's folder, or else by their name."""
-    names = set()
+def tfvars_values(module: Module, variables: Iterable[str]) -> Iterator[TfvarsValue]:
+    """Yields the lines in tfvars files that set some variables."""
     for variable in variables:
         given = module.declaration(tfvars_address(variable))
         declared = module.declaration(variable)
-        if given is None or declared is None or not given.arguments:
-            continue  # Without arguments, the file only may set it.
-        path = PurePath(given.path)
-        folder = os.path.dirname(declared.path)
-        names.add(path.relative_to(folder).as_posix() if path.is_relative_to(folder) else path.name)
-    return tuple(sorted(names))
+        if given and declared and given.arguments:  # Without arguments, the file only may set it.
+            yield TfvarsValue.of(given.path, declared)
+
+
+def tfvars_files(module: Module, variables: Iterable[str]) -> tuple[str, ...]:
+    """Returns the names of the files that set some variables."""
+    return tuple(sorted({value.file for value in tfvars_values(module, variables)}))
 
 
 def reads_only_defaults(attribute: AttributeContext) -> bool:

@@ -24,15 +24,16 @@ def full(reports: Sequence[Report]) -> Iterator[str]:
         number = report.region.start.line
         gutter = " " * len(str(number))
         yield f"{_head(report)}: {style(visible(finding.message), bold=True)}"
-        yield f"{gutter} |"
-        line, carets = _excerpt(report)
-        yield f"{number} | {line}"
-        yield f"{gutter} | {style(carets, fg=_COLOURS[finding.severity.value])}"
+        if not finding.place_in_type:
+            line, carets = _excerpt(report)
+            yield f"{gutter} |"
+            yield f"{number} | {line}"
+            yield f"{gutter} | {style(carets, fg=_COLOURS[finding.severity.value])}"
         shown_fixes = 1 if finding.best_fix else 2  # Without a best one, the author has to choose.
         for fix in finding.fixes[:shown_fixes]:
             yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
-        if report.origin:
-            yield f"{gutter} = note: {finding.note} at {report.origin}"
+        for note in report.notes:
+            yield f"{gutter} = note: {note.words} at {note.region}"
         yield ""
 
 

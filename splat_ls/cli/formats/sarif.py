@@ -75,9 +75,10 @@ def _result(report: Report, folder: str) -> dict[str, Any]:
         "message": _message(report.message),
         "locations": [_location(report.region, folder)],
     }
-    if report.origin:
-        message = _message(f"{finding.note} here")
-        result["relatedLocations"] = [{**_location(report.origin, folder), "message": message}]
+    if report.notes:
+        result["relatedLocations"] = [
+            {**_location(note.region, folder), "message": _message(f"{note.words} here")} for note in report.notes
+        ]
     if finding.fixes:
         result["fixes"] = [_fix(report, folder)]
     return result

@@ -1,0 +1,102 @@
+"""Checks the values in a tfvars file against the types of their variables, as if the file were a call."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from functools import cache, partial
+
+from splat_ls.failures.quoting import place_in_type
+from splat_ls.fixes.fix import Fix
+from splat_ls.lint.checker import comments_in
+from splat_ls.lint.finding import Finding
+from splat_ls.lint.grouping import by_cause
+from splat_ls.lint.message import Message
+from splat_ls.lint.rule import Rule
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.sources.declaration import tfvars_address
+from splat_ls.syntax.nodes import ObjectItem
+from splat_ls.text.record import replace
+from splat_ls.text.span import Span
+
+
+def check_tfvars(
+    path: str, module: Module, settings: Settings, rules: Sequence[Rule], typed_in: Collection[str]
+) -> Iterator[tuple[Finding, Span]]:
+    """Yields the findings of a tfvars file, each with the span of its variable's `type`.
+
+    Only the variables whose `type` is in one of the files `typed_in` are checked. A comment at a `type` hides the
+    findings for that variable in all tfvars files.
+    """
+    tree = module.sources.tfvars.get(path)
+    if tree is None or not tree.sections:
+        return
+    comments_of = cache(partial(comments_in, rules=rules))
+    for placed in tree.sections[0].attributes():
+        value = AttributeContext(module, placed)
+        written_type = _locate_type(module, value.child_variable, typed_in)
+        if written_type is None or _is_replaced(value, path):
+            continue
+        type_path, type_span = written_type
+        at_type = comments_of(module.sources.index.trees[type_path])
+        for uses in by_cause((0, finding) for finding in _findings(value, settings, rules)):
+            _, first = uses[0]
+            offsets = [placed.start, *(use.span.start for _, use in uses)]
+            if not comments_of(tree).hides(first.code, offsets) and not at_type.hides(first.code, [type_span.start]):
+                yield replace(first, cause=None), type_span  # Its cause has no uses in other files.
+
+
+def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[str, Span] | None:
+    """Returns the file and the span of a variable's `type`, if it's in one of some files. It may be an override."""
+    index = module.sources.index
+    variable = index.declaration(address)
+    if variable is None or variable.typed is None or variable.is_broken:
+        return None
+    for written in index.written(address):
+        if written.path not in files:
+            continue
+        for placed in written.section.attributes():
+            if placed.attribute is variable.arguments["type"]:
+                span = AttributeContext(module, placed).root.short_span
+                return written.path, span.shifted(index.trees[written.path].start_of[written.section])
+    return None
+
+
+def _is_replaced(value: AttributeContext, path: str) -> bool:
+    """Returns whether every plan loads another value after this one, so that the engines never convert it."""
+    index = value.module.sources.index
+    last = index.declaration(tfvars_address(value.child_variable))
+    return path in index.trees and (last is None or last.arguments.get("value") is not value.placed.attribute)
+
+
+def _findings(value: AttributeContext, settings: Settings, rules: Sequence[Rule]) -> list[Finding]:
+    """Returns the findings of one variable's value, in source order."""
+    findings = []
+    for rule in rules:
+        if settings.rules.get(rule.code) is Severity.OFF:
+            continue
+        for violation in rule.check_tfvars(value):
+            finding = Finding(
+                rule.code,
+                settings.rules.get(rule.code) or violation.severity or rule.severity,
+                violation.span or _short_span(violation.context),
+                Message(violation.message),
+                fixes=tuple(fix for fix in violation.fixes if isinstance(fix, Fix)),
+                origin=value.child_variable,
+                anchor=value.placed.start,
+                cause=violation.cause,
+                place_in_type=place_in_type(violation.context),
+            )
+            findings.append(finding)
+    return sorted(findings, key=lambda finding: finding.span)
+
+
+def _short_span(entry: Context) -> Span:
+    """Returns what to underline for a value. If it has several lines, that's its key, or else its first bracket."""
+    if "\n" not in entry.text or entry.consumer is None:
+        return entry.short_span
+    if isinstance(entry.consumer, ObjectItem):
+        return entry.span(entry.consumer.key)
+    start = entry.span().start
+    return Span(start, start + 1)
