@@ -15,6 +15,10 @@ from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_v
 _SECRET_NAME: Final = re.compile(r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private)[-_]?key")
 
 
+def is_secret_name(name: str) -> bool:
+    return bool(_SECRET_NAME.search(name))
+
+
 def has_password(module: Resolver, variable: str) -> bool:
     """Returns whether `without_passwords` changes the value that a tfvars file gives a variable."""
     in_tfvars = module.declaration(tfvars_address(variable))

@@ -18,7 +18,7 @@ MAX_ENVIRONMENTS: Final = 50
 """Each takes a check of its own."""
 
 ENVIRONMENTS: Final = "(environments)"
-"""The dependency that's invalidated when an environment is added or removed."""
+"""The dependency that's invalidated when an environment is added or removed, or the variables that they set change."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
 """They tell a `backend.tfvars` with `bucket = "state"` from an environment such as `backend-prod.tfvars`."""
@@ -61,13 +61,12 @@ class Environments(Record, dict=True):
         Two files with no variable in common may be layers of one plan, like `common.tfvars` and `dev.tfvars`. The
         variables that only the other layer sets are unknown.
         """
-        surely_set = {file: _surely_set(file, own) for file, own in self.files.items()}
         checked = {}
         for file in self.checked_files:
             own = self.files[file]
             unknown: dict[str, Declaration] = {}
             for other, values in self.files.items():
-                if surely_set[other].isdisjoint(own):
+                if self._surely_set[other].isdisjoint(own):
                     unknown |= {address: unknown_tfvars_value(address, other.path) for address in values}
             checked[file.name] = unknown | dict(own)
         return checked
@@ -78,6 +77,15 @@ class Environments(Record, dict=True):
         first = next(iter(self.checked.values()), {})
         return {name: _differences(first, values) for name, values in self.checked.items()}
 
+    @cached_property
+    def _surely_set(self) -> Mapping[TfvarsFile, AbstractSet[str]]:
+        return {file: _surely_set(file, own) for file, own in self.files.items()}
+
+    @cached_property
+    def set_anywhere(self) -> frozenset[str]:
+        """The addresses that some environment is known to set."""
+        return frozenset(address for file, own in self.files.items() for address in self._surely_set[file] & own.keys())
+
     def sets(self, address: str) -> bool:
         return any(address in values for values in self.checked.values())
 
@@ -85,7 +93,7 @@ class Environments(Record, dict=True):
         """Yields the dependencies that the edits since an older version invalidate."""
         if self == older:
             return
-        if list(self.checked) != list(older.checked):
+        if list(self.checked) != list(older.checked) or self.set_anywhere != older.set_anywhere:
             yield ENVIRONMENTS
         for name in self.checked.keys() | older.checked.keys():
             yield from _differences(self.checked.get(name, {}), older.checked.get(name, {}))

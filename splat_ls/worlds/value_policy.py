@@ -3,6 +3,7 @@
 A failure counts if it recurs once the placeholders are unknown. What's a placeholder depends on the failure:
 
     a value in tfvars, an argument, a default that isn't empty    always counts
+    any default in an environment, if another one sets it         always counts, except for a secret
     a default of null, `false` or 0                               counts where `_weakest_source` says so, and for fixes
     a default of `""`                                             only counts if it switches a block off
     a default of `[]` or `{}`; text that stands for a number      never counts
@@ -18,6 +19,7 @@ from enum import IntEnum
 from splat_ls.failures.absence import is_switched_off
 from splat_ls.failures.error_site import ErrorSite, failures_at
 from splat_ls.module.module import Module
+from splat_ls.module.passwords import is_secret_name
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.readers import decides_instances
 from splat_ls.semantic.references import local_of, resolved_path
@@ -115,7 +117,16 @@ def _weakest_source(site: ErrorSite) -> _Source:
 
 def _variables_below(weakest: _Source, module: Module, readers: Iterable[PlacedAttribute]) -> frozenset[str]:
     variables = frozenset().union(*map(module.variables_read, readers))
-    return frozenset(variable for variable in variables if _source_of(module, variable) < weakest)
+    weak = [variable for variable in variables if _source_of(module, variable) < weakest]
+    return frozenset(variable for variable in weak if not _keeps_default(module, variable))
+
+
+def _keeps_default(environment: Module, variable: str) -> bool:
+    """Returns whether a plan really has a default: if dev.tfvars sets `host`, prod.tfvars would set it too."""
+    if not environment.is_set_by_environments(variable):
+        return False
+    # dev.tfvars may have a dummy, while prod gets the real one from `TF_VAR_token`.
+    return not environment.value(variable).is_secret and not is_secret_name(variable)
 
 
 def _source_of(module: Module, variable: str) -> _Source:
