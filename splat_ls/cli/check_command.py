@@ -11,7 +11,7 @@ from splat_ls.cli.baseline import new_reports, write_baseline
 from splat_ls.cli.callers import assign_var_files, files_of_callers
 from splat_ls.cli.formats.github import github
 from splat_ls.cli.formats.gitlab import gitlab
-from splat_ls.cli.formats.plain import concise, counted, full, init_hint, statistics, summary, var_file_hint
+from splat_ls.cli.formats.plain import concise, counted, full, statistics, summary, var_file_hint
 from splat_ls.cli.formats.ruff_json import json_statistics, ruff_json
 from splat_ls.cli.formats.sarif import sarif
 from splat_ls.cli.linked_findings import Links
@@ -20,7 +20,7 @@ from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
-from splat_ls.cli.targets import STDIN, find_files, given_paths
+from splat_ls.cli.targets import STDIN, Scope, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
 from splat_ls.text.markup import visible
@@ -46,7 +46,7 @@ def check_command(options: CheckOptions) -> int:
         raise click.UsageError(f"--statistics can't be combined with --format {options.output_format}. Use json.")
     linter = Linter.of(options, level=Severity(options.level))
     paths = given_paths(options)
-    files = find_files(linter, paths, options, whole_modules=options.whole_modules)
+    files = find_files(linter, paths, options, Scope.MODULES if options.whole_modules else Scope.FILES_AND_TFVARS)
     caller_files = files_of_callers(linter, files, options) if options.whole_modules else []
     assign_var_files(linter, files + caller_files, paths, options)
     warn_of_missing_var_files(linter, files, paths)
@@ -60,13 +60,15 @@ def check_command(options: CheckOptions) -> int:
     last_line = None
     if options.baseline:
         reports, last_line = _apply_baseline(linter, options.baseline, reports, files, update=options.update_baseline)
+    coverage = linter.problems.coverage
     # After an error, "No findings" would mislead.
     if last_line is None and (reports or not linter.problems.errors):
-        last_line = summary(reports, len(files + caller_files), has_baseline=options.baseline is not None)
-        if not options.var_files and (hint := var_file_hint(reports)):
+        file_count = len(files + caller_files)
+        last_line = summary(reports, file_count, len(coverage.environments), has_baseline=options.baseline is not None)
+        if not options.var_files and (hint := var_file_hint(reports, coverage.called)):
             last_line += f" {hint}"
-    if last_line and linter.problems.uninstalled:
-        last_line += f" {init_hint(len(linter.problems.uninstalled))}"
+    if last_line:
+        last_line = " ".join([last_line, *coverage.gaps()])
 
     if lines := list(_formatted(reports, linter.problems, options)):
         echo("\n".join(lines))

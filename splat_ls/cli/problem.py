@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import click
 
+from splat_ls.cli.coverage import Coverage
 from splat_ls.cli.report import echo, shown_path
 from splat_ls.text.markup import visible
 from splat_ls.text.record import Record
@@ -33,8 +34,7 @@ class Problems:
         self.warnings: list[Problem] = []
         self.unreadable: list[Problem] = []
         """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
-        self.uninstalled: set[str] = set()
-        """The sources of the called modules that aren't installed. Only the summary mentions them."""
+        self.coverage = Coverage()
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
         self.errors.append(Problem(message, path, line))
@@ -46,7 +46,7 @@ class Problems:
         self.errors += other.errors
         self.warnings += other.warnings
         self.unreadable += other.unreadable
-        self.uninstalled |= other.uninstalled
+        self.coverage.extend(other.coverage)
 
     def by_level(self) -> list[tuple[str, Problem]]:
         """Returns each distinct problem with its level, warnings first."""

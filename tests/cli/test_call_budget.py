@@ -4,7 +4,7 @@ import pytest
 
 from tests.server.editor import Editor
 
-WARNING = "warning: main.tf:1: This module has over 100 nested calls, which are checked without their arguments\n"
+TOO_MANY = " 1 called module has over 100 nested calls, which are checked without their arguments."
 NAME = 'variable "name" {}\n'
 UPPER = NAME + 'output "name" { value = upper(var.name) }\n'
 ECHO = NAME + 'output "name" { value = var.name }\n'
@@ -27,11 +27,11 @@ def files_with(other_calls):
     }
 
 
-@pytest.mark.parametrize(("other_calls", "status", "err"), [(99, 1, ""), (100, 0, WARNING)])
-def test_the_limit(splat_ls, other_calls, status, err):
+@pytest.mark.parametrize(("other_calls", "status", "is_over"), [(99, 1, False), (100, 0, True)])
+def test_the_limit(splat_ls, other_calls, status, is_over):
     splat_ls.write(files_with(other_calls))
     ran = splat_ls("check")
-    assert (ran.status, ran.err) == (status, err)
+    assert (ran.status, TOO_MANY in ran.out, ran.err) == (status, is_over, "")
 
 
 def test_the_called_module_itself_still_gets_its_arguments(splat_ls):
@@ -52,7 +52,7 @@ def test_levels_multiply(splat_ls):
         splat_ls.write({f"m{level}/main.tf": NAME + "".join(pair)})
     splat_ls.write({"main.tf": call("app", "./m0", '"x"'), "m20/main.tf": UPPER})
     ran = splat_ls("check main.tf")
-    assert (ran.status, ran.err) == (0, WARNING)
+    assert (ran.status, ran.out) == (0, f"No findings in 1 file.{TOO_MANY}\n")
 
 
 def test_a_server_follows_edits_across_the_limit(splat_ls, tmp_path):

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 from unicodedata import combining, east_asian_width
 
 from click import style
 
 from splat_ls.cli.report import BYTE_ORDER_MARK, Report, escape_log_commands
+from splat_ls.sources.file_names import module_folder
 from splat_ls.text.markup import visible
 
 _COLOURS: Final = {"error": "red", "warning": "yellow", "information": "blue", "hint": "cyan"}
@@ -50,11 +51,17 @@ def statistics(reports: Sequence[Report]) -> Iterator[str]:
         yield f"{count:>{width}}  {code}"
 
 
-def summary(reports: Sequence[Report], files: int, *, has_baseline: bool) -> str:
-    """Returns how many findings there are, and how to fix them."""
+def summary(reports: Sequence[Report], files: int, environments: int, *, has_baseline: bool) -> str:
+    """Returns what was checked, how many findings there are, and how to fix them."""
     if not reports:
         nothing = "No new findings" if has_baseline else "No findings"
-        return f"{nothing} in {counted(files, 'file')}."
+        and_environments = f" and {counted(environments, 'environment')}" if environments else ""
+        return f"{nothing} in {counted(files, 'file')}{and_environments}."
+    checked = f"Checked {counted(environments, 'environment')}. " if environments else ""
+    return checked + _found(reports)
+
+
+def _found(reports: Sequence[Report]) -> str:
     total = len(reports)
     paths = {report.path for report in reports}
     found = f"{counted(total, 'finding')} in {counted(len(paths), 'file')}."
@@ -69,18 +76,14 @@ def summary(reports: Sequence[Report], files: int, *, has_baseline: bool) -> str
     return found
 
 
-def var_file_hint(reports: Sequence[Report]) -> str | None:
-    """Returns advice if some findings may only come from defaults that a tfvars file replaces."""
-    if not any(report.finding.assumes_defaults for report in reports):
+def var_file_hint(reports: Sequence[Report], called: Collection[str]) -> str | None:
+    """Returns advice if some findings may only come from defaults that a tfvars file replaces.
+
+    `called` are the folders of the called modules, which get no tfvars.
+    """
+    if not any(report.finding.assumes_defaults and module_folder(report.path) not in called for report in reports):
         return None
     return "If a tfvars file replaces the defaults, pass it with `--var-file`."
-
-
-def init_hint(uninstalled: int) -> str:
-    """Returns how many called modules aren't installed, and what would help."""
-    if uninstalled == 1:
-        return "1 called module isn't installed: run `init` to check how it's used."
-    return f"{uninstalled:,} called modules aren't installed: run `init` to check how they're used."
 
 
 def subject(number: int, total: int) -> str:

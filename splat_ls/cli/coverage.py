@@ -1,0 +1,46 @@
+"""What a run has checked besides its files, and what it couldn't. The summary mentions both."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.module.module import MAX_NESTED_CALLS, Module
+from splat_ls.sources.data_tree import is_unreadable
+from splat_ls.sources.file_names import module_folder
+from splat_ls.workspace.call_graph import uninstalled_sources
+
+
+class Coverage:
+    def __init__(self) -> None:
+        self.environments: set[str] = set()
+        """The paths of the environments that were checked."""
+        self.called: set[str] = set()
+        """The folders of the modules that a checked one calls."""
+        self._too_large: set[str] = set()  # The folders of those with too many nested calls.
+        self._uninstalled: set[str] = set()  # The sources of those that aren't installed.
+
+    def add(self, module: Module) -> None:
+        environments = module.sources.environments.checked_files
+        self.environments.update(file.path for file in environments if not is_unreadable(file.tree))
+        self._uninstalled.update(uninstalled_sources(module))
+        for child in module.sources.children.values():
+            folders = set(map(module_folder, child.files))
+            self.called |= folders
+            if child.has_too_many_calls:
+                self._too_large |= folders
+
+    def extend(self, other: Coverage) -> None:
+        self.environments |= other.environments
+        self.called |= other.called
+        self._too_large |= other._too_large
+        self._uninstalled |= other._uninstalled
+
+    def gaps(self) -> Iterator[str]:
+        """Yields a sentence for each reason why some called modules weren't checked in full."""
+        if too_large := len(self._too_large):
+            modules = "1 called module has" if too_large == 1 else f"{too_large:,} called modules have"
+            yield f"{modules} over {MAX_NESTED_CALLS} nested calls, which are checked without their arguments."
+        if len(self._uninstalled) == 1:
+            yield "1 called module isn't installed: run `init` to check how it's used."
+        elif self._uninstalled:
+            yield f"{len(self._uninstalled):,} called modules aren't installed: run `init` to check how they're used."
