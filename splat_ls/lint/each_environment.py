@@ -75,7 +75,11 @@ def _merged(
         parts = replace(finding.parts, files=tuple(alike))
         finding = replace(finding, parts=parts.also_with(versions))
 
-    values = {value for name in alike for value in versions[name].tfvars_values}
+    values = set()
+    for name in alike:
+        for value in versions[name].tfvars_values:
+            # An environment with the same values as the first has that one's findings.
+            values.add(replace(value, file=name) if value.file in versions else value)
     finding = replace(finding, tfvars_values=tuple(sorted(values)))
 
     menus = [version.menu for version in versions.values()]

@@ -132,7 +132,7 @@ def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant
     rename = None
     if meant:
         is_quoted = literal.placed.text_of(item.key).startswith('"')  # As it must be in JSON.
-        rename = Fix("", meant, edits=(TextEdit(span, f'"{meant}"' if is_quoted else meant),))
+        rename = Fix(name, meant, edits=(TextEdit(span, f'"{meant}"' if is_quoted else meant),))
     # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
     declared = type_.attributes or {}  # These tell the object types in one variable apart.
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))

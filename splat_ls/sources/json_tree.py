@@ -156,7 +156,7 @@ class _JsonAttribute(Attribute):
         """Reads a value, given its first token and those after it."""
         start, end = first.span()
         if first[0].startswith('"'):
-            return replace(self._read_string(json.loads(first[0])), start=start, end=end)
+            return _placed(self._read_string(json.loads(first[0])), start, end)
         if first[0] in ("true", "false", "null"):
             return nodes.Keyword(start, end, first[0])
         if first[0] not in ("[", "{"):
@@ -170,6 +170,14 @@ class _JsonAttribute(Attribute):
         pairs = zip(parts[::2], parts[1::2], strict=True)
         items = [nodes.ObjectItem(key.start, value.end, key, value) for key, value in pairs]
         return nodes.Object(start, token.end(), tuple(items))
+
+
+def _placed(string: Expression, start: RelOffset, end: RelOffset) -> Expression:
+    """Gives plain text the place of its JSON string. Escapes hide the places of the parts of any other template."""
+    match string:
+        case nodes.Template(parts=() | (nodes.Literal(),) as parts):
+            return nodes.Template(start, end, tuple(replace(text, start=start, end=end) for text in parts), None)
+    return string
 
 
 def _type(text: str) -> Expression:

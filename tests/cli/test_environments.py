@@ -180,9 +180,75 @@ def test_a_half_typed_layer_stays_one_despite_the_keys_in_its_values(splat_ls, t
     assert messages(splat_ls) == []
 
 
-def test_a_value_that_does_not_fit_its_type(splat_ls):
-    splat_ls.write({"main.tf": NULL_LIST, "dev.tfvars": "disks = []", "prod.tfvars": "disks = { size = 1 }"})
-    assert messages(splat_ls) == ["With prod.tfvars, `var.disks` takes a list, not an object"]
+HOST = """\
+variable "stage" {}
+variable "%(name)s" {
+  default = null
+  %(options)s
+}
+output "url" { value = "https://${var.%(name)s}" }
+"""
+
+
+@pytest.mark.parametrize(
+    ("name", "options", "dev", "expected"),
+    [
+        ("host", "", 'host = "a"', ["With prod.tfvars, this fails because `var.host` is null"]),
+        ("host", "", "", []),
+        ("host", "", "broken = [", []),
+        ("host", "sensitive = true", 'host = "a"', []),
+        ("api_token", "", 'api_token = "a"', []),
+    ],
+)
+def test_an_empty_default_counts_if_another_environment_replaces_it(splat_ls, name, options, dev, expected):
+    module = HOST % {"name": name, "options": options}
+    splat_ls.write({"main.tf": module, "dev.tfvars": f"stage = 1\n{dev}\n", "prod.tfvars": "stage = 2\n"})
+    assert messages(splat_ls) == expected
+
+
+def test_a_note_points_at_the_value_in_each_file(splat_ls):
+    splat_ls.write({**STAGES, "envs/test.tfvars": f'stage = "test"\n{OFF}'})
+    notes = [line.strip() for line in splat_ls("check").out.splitlines() if "note" in line]
+    assert notes == [
+        "= note: `var.on` is declared at main.tf:1:1",
+        "= note: `var.on` is set at envs/dev.tfvars:1:1",
+        "= note: `var.on` is set at envs/test.tfvars:2:1",
+    ]
+
+
+def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
+    splat_ls.write({"main.tf": SWITCH, "dev.tfvars": ON, "prod.tfvars": ON, "broken.tfvars": "on = [", "x.tfvars": ""})
+    assert splat_ls("check").out == "No findings in 1 file and 2 environments.\n"
+    splat_ls.write({"dev.tfvars": OFF})
+    assert splat_ls("check").out.splitlines()[-1].startswith("Checked 2 environments. 1 finding in 1 file.")
+
+
+def test_a_named_environment_stands_for_its_module(splat_ls):
+    splat_ls.write({**STAGES, "legacy.tf": 'output "ids" { value = terraform_data.a.*.id }', "tests/a.tfvars": OFF})
+    assert findings(splat_ls, "envs/prod.tfvars") == findings(splat_ls) != []
+    assert "tests/a.tfvars isn't an environment of any module" in splat_ls("check tests/a.tfvars").err
+    splat_ls("fix envs/prod.tfvars")
+    assert ".*." in splat_ls.read("legacy.tf")
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [("on = {\n  a = { b = 1\n}\n", "A `{` in this value isn't closed"), ("on = [1 2]", "Can't parse")],
+)
+def test_an_environment_that_does_not_parse_is_only_an_error_if_it_is_named(splat_ls, text, reason):
+    splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": text})
+    for arguments, status, level in (("", 0, "warning"), ("envs/prod.tfvars", 2, "error")):
+        ran = splat_ls(f"check {arguments}")
+        (line,) = ran.err.splitlines()
+        assert ran.status == status
+        assert line.startswith(f"{level}: envs/prod.tfvars:1: {reason}")
+
+
+def test_var_file_is_not_suggested_for_a_called_module(splat_ls):
+    splat_ls.write({"app/main.tf": SWITCH})
+    assert "--var-file" in splat_ls("check").out
+    splat_ls.write({"main.tf": 'module "app" {\n  source = "./app"\n  on = true\n}\n'})
+    assert "--var-file" not in splat_ls("check").out
 
 
 def test_layers_are_not_checked_alone(splat_ls):

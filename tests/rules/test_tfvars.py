@@ -34,3 +34,8 @@ output "id" { value = terraform_data.a[0].id }
 """
     assert codes(text) == []
     assert codes(f"{text}#- terraform.tfvars\nzones = []\n") == ["fails-by-default"]
+
+
+def test_text_that_may_pass_a_regex_is_a_value():
+    module = MODE % 'can(regex("^[a-z ]+$", var.mode))'
+    assert codes(module.replace("fill this in before the first run", "some mode")) == ["fails-by-default"]

@@ -96,10 +96,10 @@ def test_a_bug_costs_one_result(
     assert editor.open("good.tf", MAP + SPLAT.replace("x", "y")).codes == ["map-splat"]
 
 
-def test_files_of_other_kinds_are_left_alone(editor: Editor) -> None:
+def test_tfvars_have_no_hovers_completions_or_rewrites(editor: Editor) -> None:
     file = editor.open("main.tfvars", "x = a.*.b\n")
     file.edit((0, 1, "y"))
-    assert file.checked is None
+    assert file.codes == []
     assert file.ask("hover", 6) is None
     assert file.ask("completion", 8) == file.actions(6) == []
 

@@ -115,7 +115,7 @@ def test_unsaved_tfvars_count(editor, tmp_path, name, text):
     assert main.codes == ["fails-by-default"]
     values.close()
     assert main.codes == []
-    assert name not in editor.published
+    assert editor.codes(name) == []
 
 
 def test_a_deleted_folder_takes_everything_with_it(editor: Editor, tmp_path: Path) -> None:

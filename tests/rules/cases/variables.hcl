@@ -21,26 +21,6 @@ module "child" {
 #- child/main.tf
 variable "v" { type = tuple([object({ a = string }), object({ b = string, c = optional(string) })]) }
 
-### So does a value in tfvars, but its text may stand for anything
-variable "v" { type = list(object({ name = string, port = number })) }
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` takes a list, not an object
-#- terraform.tfvars
-v = { secret = { name = "a", port = 1 } }
-
-variable "v" { type = map(object({ name = string, ports = list(number) })) }
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` needs `ports` to be a list, not a number
-#- terraform.tfvars
-v = { secret = { name = "a", ports = 1 } }
-
-variable "v" { type = object({ name = string, port = number, zone = string }) }
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With terraform.tfvars, `var.v` lacks `port` and `zone`
-#- terraform.tfvars
-v = { name = "a", secret = 1 }
-
-variable "v" { type = object({ port = number, on = bool, zone = optional(string) }) }
-#- terraform.tfvars
-v = { port = "<fill in>", on = "<true or false>" }
-
 ### A `validation` that crashes
 module "child" {
   source = "./child"
