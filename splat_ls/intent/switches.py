@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Final
+from typing import Final, TypeAlias
 
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import Context
@@ -29,6 +29,8 @@ from splat_ls.syntax.nodes import (
     unwrap,
 )
 from splat_ls.text.record import replace
+
+_Fact: TypeAlias = tuple[Expression | None, bool]
 
 _MAX_STEPS: Final = 10
 """How many operators and locals in a row are followed. Locals can form a cycle."""
@@ -63,10 +65,15 @@ def is_on(context: Context, block: Declaration) -> bool:
     module = context.module
     if not is_switch(module, block):
         return False
-    known = set()
-    for guard in context.guard:
-        known |= _implied(module, guard.condition, truth=guard.truth)
-    return _implied(module, block.expression(block.repetition.value), truth=True) <= known
+    known = {canonical(module, fact) for fact in _facts_at(context)}
+    needed = _implied(module, block.expression(block.repetition.value), truth=True)
+    return all(canonical(module, fact) in known for fact in needed)
+
+
+def guarding_variables(context: Context) -> set[str]:
+    """Returns the variables that can each keep the code from running: both in `var.a && !var.b ? x[0] : null`."""
+    addresses = [exact_address(condition) for condition, _ in _facts_at(context)]
+    return {address for address in addresses if address and address.startswith("var.")}
 
 
 def is_0_or_1(module: Module, count: Expression | None, steps: int = _MAX_STEPS) -> bool:
@@ -101,25 +108,29 @@ def _allows_0_1(variable: Declaration) -> bool:
     return False
 
 
-def _implied(module: Module, condition: Expression | None, truth: bool, steps: int = _MAX_STEPS) -> set[object]:
+def _facts_at(context: Context) -> list[_Fact]:
+    return [fact for guard in context.guard for fact in _implied(context.module, guard.condition, guard.truth)]
+
+
+def _implied(module: Module, condition: Expression | None, truth: bool, steps: int = _MAX_STEPS) -> list[_Fact]:
     """Returns the facts that follow if a condition is `truth`. A `count` is true unless it's 0."""
     node = definition(module, condition)
     if steps == 0:
-        return {(canonical(module, node), truth)}  # A cycle, such as `on = !local.on`.
+        return [(node, truth)]  # A cycle, such as `on = !local.on`.
     implied = partial(_implied, module, steps=steps - 1)
     match node, truth:
         case Binary(operator="&&", left=left, right=right), True:
-            return implied(left, truth) | implied(right, truth)
+            return implied(left, truth) + implied(right, truth)
         case Binary(operator="||", left=left, right=right), False:
-            return implied(left, truth) | implied(right, truth)
+            return implied(left, truth) + implied(right, truth)
         case Unary(operator="!", operand=operand), _:
             return implied(operand, not truth)
         case Binary(operator="!=") as comparison, _:
             return implied(replace(comparison, operator="=="), not truth)
         case Conditional(condition=inner, yes=count, no=Number(text="0")), True:
-            return implied(inner, truth=True) | implied(count, truth=True)
+            return implied(inner, truth=True) + implied(count, truth=True)
         case Conditional(condition=inner, yes=Number(text="0"), no=count), True:
-            return implied(inner, truth=False) | implied(count, truth=True)
+            return implied(inner, truth=False) + implied(count, truth=True)
         case Number(text="1"), True:
-            return set()
-    return {(canonical(module, node), truth)}
+            return []
+    return [(node, truth)]
