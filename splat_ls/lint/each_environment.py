@@ -45,8 +45,8 @@ def in_each_environment(
     merged = []
     for by_name in versions.values():
         working = [in_environment for name, in_environment in attributes.items() if name not in by_name]
-        if working and next(iter(by_name.values())).category is Category.LEGACY:
-            continue  # A splat has one finding, and another environment has found something worse than its `.*`.
+        if working and next(iter(by_name.values())).category in (Category.LEGACY, Category.LATENT):
+            continue  # Another environment has found something worse than a `.*`, or than what may fail one day.
         merged.append(_merged(by_name, working, rules, depth))
     return merged
 

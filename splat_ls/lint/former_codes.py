@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from splat_ls.failures.absence import missing_instance
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.lint.reported import Reported
 from splat_ls.lint.rule import Violation
@@ -64,6 +65,8 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
             yield "fails-by-default"
         if (reference := block_reference(site.context)) and reference.key is site.step:
             yield "wrong-instance-key"
+        if missing_instance(site):
+            yield "fails-when-off"  # It moves whenever the default of the switch changes.
 
 
 def _older_codes(code: str, violation: Violation) -> Iterator[str]:

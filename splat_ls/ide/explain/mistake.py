@@ -20,6 +20,7 @@ from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import Depth
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.loop_variables import free_names
 from splat_ls.splat.site import Role, splat_sites
@@ -70,10 +71,14 @@ def find_for_each_mistake(for_each: Context) -> Mistake | None:
 
 
 def find_caveat(context: Context) -> str | None:
-    """Returns the sentence that says with which inputs a splat fails."""
+    """Returns the sentence that says with which inputs a splat or `x[0]` fails."""
     for splat in splats(first_environment(context)):
         if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
             return f"Fails when {as_code(splat.source_text)} is null"
+    if reference := block_reference(context):
+        for finding in _findings(first_environment(context)):
+            if finding.category is Category.LATENT and finding.span.start == reference.context.span().start:
+                return finding.message
     return None
 
 

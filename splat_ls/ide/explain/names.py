@@ -6,6 +6,7 @@ from splat_ls.ide.explain.element_origin import element_origin, nonempty_branch
 from splat_ls.ide.explain.explanation import Explanation, explain
 from splat_ls.ide.explain.key_sentence import key_sentence
 from splat_ls.ide.explain.local_sentence import definition_code, local_sentence
+from splat_ls.ide.explain.mistake import find_caveat
 from splat_ls.ide.explain.plans import ends_up_secret
 from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.explain.shape import is_computed, shape_of, values_of
@@ -112,7 +113,7 @@ def _explain_element(context: Context, collection: Context, path: str) -> Explan
 def _explain_local_reference(context: Context, reference: Traversal) -> Explanation:
     definition = local_value(context)
     if definition is None or not is_computed(definition.node):
-        return Explanation(shape=values_of(context))
+        return Explanation(find_caveat(context) or "", shape=values_of(context))
     if len(reference.steps) > 1 or ends_up_secret(context):
         return Explanation(shape=shape_of(context))
     return Explanation(local_sentence(definition), equivalent=definition_code(definition), shape=shape_of(definition))

@@ -1,0 +1,133 @@
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from splat_ls.failures.shared_cause import SharedCause
+from splat_ls.failures.type_errors import type_errors
+from splat_ls.fixes.defaults import missing_instance_fixes
+from splat_ls.intent.switches import guarding_variables, is_switch
+from splat_ls.lint.rule import Category, Rule, Violation
+from splat_ls.lint.settings import Severity
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.semantic.references import BlockReference, block_reference
+from splat_ls.sources.declaration import owner_address
+from splat_ls.syntax.nodes import IndexStep, LegacyIndexStep
+from splat_ls.text.record import replace
+from splat_ls.value.failure import Failure
+from splat_ls.value.type import Kind
+from splat_ls.value.value import FALSE, TRUE, Tristate, Value, string_value
+from splat_ls.worlds.default_errors import default_errors
+
+
+class FailsWhenOff(Rule):
+    """Switch that can't be turned off, because its instance is read.
+
+    With `count = var.audit ? 1 : 0`, this fails for `audit = false`, whatever the other variables are:
+
+        aws_iam_role.audit[0].name              # use `one(aws_iam_role.audit[*].name)`
+
+    The values tried are both sides of a bool, an empty default, and any text for a string that's null or `""` by
+    default. Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
+
+    It's a hint, because today's plans work. If others call your module, set `fails-when-off = "warning"`.
+
+    `fix --unsafe` then makes the same changes as for `fails-by-default`.
+    """
+
+    code = "fails-when-off"
+    severity = Severity.HINT
+    category = Category.LATENT
+    summary = "Switch that can't be turned off, because its instance is read"
+    examples = """
+variable "audit" { default = true }
+variable "alerts" { default = true }
+variable "own_key" { default = "" }
+
+resource "terraform_data" "audit" { count = var.audit ? 1 : 0 }
+resource "terraform_data" "key" { count = var.own_key == "" ? 1 : 0 }
+
+locals {
+  a = terraform_data.audit[0].id                       # fails-when-off: one(terraform_data.audit[*].id)
+  b = "id-${terraform_data.audit[0].id}"               # fails-when-off
+  c = coalesce(var.own_key, terraform_data.key[0].id)  # fails-when-off: one(terraform_data.key[*].id)
+  d = var.own_key != "" ? var.own_key : terraform_data.key[0].id
+  e = try(terraform_data.audit[0].id, null)
+  f = var.alerts ? terraform_data.audit[0].id : null
+}
+"""
+
+    def check(self, attribute: AttributeContext) -> Iterator[Violation]:
+        if attribute.is_in_unused_connection:
+            return
+        for step, context in (*attribute.nodes(IndexStep), *attribute.nodes(LegacyIndexStep)):
+            reference = None if context.enclosing_try else block_reference(context.parent)
+            if reference and reference.key is step and (violation := _violation(reference)):
+                yield violation
+
+
+def _violation(reference: BlockReference) -> Violation | None:
+    """Reports the first value with which `x[0]` can never work."""
+    attribute = reference.context.attribute
+    module = attribute.module
+    block = reference.block
+    count = block.placed("count")
+    if count is None or not is_switch(module, block):
+        return None
+    if len(guarding_variables(reference.context)) > 1:
+        return None  # No one value gets past `var.create && var.logs`. Trying them all makes typing 50 % slower.
+    for variable in sorted(module.variables_read(count)):
+        for word, value in _offered_values(module, variable).items():
+            tried = AttributeContext(module.assuming(variable, value), attribute.placed)
+            failure = _certain_failure(reference, tried.by_default)
+            if failure and not _fails_already(reference) and not _is_refused(tried, [variable, block.address]):
+                read = tried.context_of(reference.node)
+                return Violation(
+                    read,
+                    "",
+                    condition=f"`{variable}` is {word}",
+                    fixes=missing_instance_fixes(replace(reference, context=read)),
+                    origin=variable,
+                    explains=[failure],
+                    cause=SharedCause(block.address, is_switch=True),
+                )
+    return None
+
+
+def _offered_values(module: Module, variable: str) -> Mapping[str, Value]:
+    """Returns the values that a variable offers, by their word. Nobody means `[]` by `default = ["a", "b"]`."""
+    if module.is_in_tfvars(variable):
+        return {}  # Each environment is checked with its own value.
+    default = module.by_default.value(variable)
+    offered = {"false": FALSE, "true": TRUE} if default.type.kind is Kind.BOOL else {}
+    if default.is_null or default.data == "" or default.length == 0:
+        offered["null" if default.is_null else "empty"] = default
+        if default.type.kind is Kind.STRING:
+            offered["set"] = string_value("text")  # `count = var.own_key == "" ? 1 : 0`
+    return offered
+
+
+def _certain_failure(reference: BlockReference, plan: AttributeContext) -> Failure | None:
+    if plan.module.instances(reference.block).length != 0 or not plan.is_surely_evaluated:
+        return None
+    return next((failure for failure in plan.failures if failure.operand is reference.key and failure.is_certain), None)
+
+
+def _fails_already(reference: BlockReference) -> bool:
+    """Returns whether another rule reports the read, even one that's off: `x[0].nmae`, or `x[0]` with the defaults."""
+    attribute = reference.context.attribute
+    return any(site.context.node is reference.node for site in (*type_errors(attribute), *default_errors(attribute)))
+
+
+def _is_refused(tried: AttributeContext, addresses: list[str]) -> bool:
+    """Returns whether a `validation` or `precondition` about some addresses stops the plan with its own message."""
+    plan = tried.module.by_default
+    for address in addresses:
+        for _, _, placed in plan.mentioning(address):
+            if placed.blocks[-1].type in ("validation", "precondition") and placed.attribute.name == "condition":
+                condition = AttributeContext(plan, placed)
+                if condition.inference.value.data is False and condition.reach is not Tristate.NO:
+                    return True
+            elif placed.blocks[0].type == "locals" and (local := owner_address(placed)) and local not in addresses:
+                addresses.append(local)  # `condition = local.is_encrypted`
+    return False
