@@ -172,6 +172,31 @@ def test_nothing_shows_tfvars_under_a_name_like_password(leaks, source):
     assert leaks(PASSWORDS[source]) == {}
 
 
+@pytest.mark.parametrize(
+    ("name", "text", "is_shown"),
+    [
+        ("url", "postgres://app:hunter2@db/shop", False),
+        ("url", "rediss://:hunter2@cache:6380", False),
+        ("url", "postgres://app@server:a/hunter2@db", False),
+        ("url", "jdbc:mysql://db/shop?user=app&password=hunter2", False),
+        ("url", "ssh://hunter2@example.com:22/shop.git", True),
+        ("url", "https://example.com:8443/hunter2", True),
+        ("pass", MARKER, False),
+        ("db_pass", MARKER, False),
+        ("DB_PWD", MARKER, False),
+        ("storage_account_key", MARKER, False),
+        ("connectionString", MARKER, False),
+        ("bypass", MARKER, True),
+        ("pass_through", MARKER, True),
+    ],
+)
+def test_what_counts_as_a_password(tmp_path, name, text, is_shown):
+    main = f'variable "{name}" {{}}\nvariable "s" {{}}\nlocals {{\n  a = var.{name}\n  b = [for o in var.s : o]\n}}\n'
+    (tmp_path / "terraform.tfvars").write_text(f'{name} = "{text}"\ns = [{{ {name} = "{text}" }}, {{}}]')
+    file = Editor(tmp_path).open("main.tf", main)
+    assert [MARKER in str(file.ask("hover", main.index(code))) for code in ("a =", "o]")] == [is_shown, is_shown]
+
+
 def test_findings_still_know_a_password(tmp_path):
     text = 'variable "passwords" {}\nlocals {\n  a = var.passwords[0]\n  b = upper(var.passwords[0])\n}\n'
     (tmp_path / "terraform.tfvars").write_text('passwords = [["hunter2"]]')

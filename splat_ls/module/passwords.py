@@ -12,7 +12,12 @@ from splat_ls.text.record import replace
 from splat_ls.value.scope import Scope
 from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_value, unknown_value
 
-_SECRET_NAME: Final = re.compile(r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private)[-_]?key")
+_SECRET_NAME: Final = re.compile(
+    r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private|account)[-_]?key|connection[-_]?string"
+    r"|(^|[-_.])(pass|pwd)$"  # `db_pass`, but not `bypass` or `pass_through`
+)
+_SECRET_URL: Final = re.compile(r"(?i)://([^/\s:]*:\S+@|\S*[?&;](password|pwd)=)")
+"""Matches `postgres://app:hunter2@db` and `jdbc:mysql://db/shop?password=hunter2`."""
 
 
 def is_secret_name(name: str) -> bool:
@@ -30,10 +35,10 @@ def has_password(module: Resolver, variable: str) -> bool:
 
 
 def without_passwords(value: Value, name: str) -> Value:
-    """Makes everything unknown that's under a name like `password`. Returns the same object if there's nothing."""
+    """Makes URLs with a password unknown, and all under a name like `password`. Without any, it's the same object."""
     if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
         return value
-    if _SECRET_NAME.search(name):
+    if _SECRET_NAME.search(name) or (isinstance(value.data, str) and _SECRET_URL.search(value.data)):
         # The keys of a map may be secrets too, and they're a part of its type.
         return replace(value, data=UNKNOWN) if value.is_primitive else unknown_value(null=Nullness.NEVER)
     names = value.names or [""] * len(value.members)
