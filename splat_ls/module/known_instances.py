@@ -21,7 +21,15 @@ from splat_ls.value.scope import Scope
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value, number_value, object_value, string_value
 
-InstanceKeys: TypeAlias = tuple[str | int, ...]
+
+class Keyless(Record):
+    """Stands for the key of a member that has none to show, like an object in a set."""
+
+    position: int
+
+
+Key: TypeAlias = str | int | Keyless
+InstanceKeys: TypeAlias = tuple[Key, ...]
 """The key or position of an instance in each block, outermost first."""
 
 MAX_LISTED: Final = 100
@@ -80,7 +88,7 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
         yield Instance(outer.keys)
 
 
-def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[str | int, Mapping[str, Value]]]:
+def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[Key, Mapping[str, Value]]]:
     """Yields the key of each instance of one block, and the name that it binds."""
     if deciding.is_secret:
         return  # `each.key` mustn't lose the mark.
@@ -97,8 +105,8 @@ def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[st
             yield from ((key, {"each": iterator}) for key, iterator in _iterators(deciding))
 
 
-def _iterators(source: Value) -> Iterator[tuple[str | int, Value]]:
-    """Yields the name or position of each member of a `for_each`, and the value of `each` for it."""
+def _iterators(source: Value) -> Iterator[tuple[Key, Value]]:
+    """Yields the key of each member of a `for_each`, and the value of `each` for it."""
     if not source.is_complete:
         return
     names = source.names
@@ -106,7 +114,13 @@ def _iterators(source: Value) -> Iterator[tuple[str | int, Value]]:
         if names:
             yield names[position], object_value({"key": string_value(names[position]), "value": member})
         elif source.type.kind is Kind.SET:
-            key = member.data if isinstance(member.data, str) and not member.is_secret else position
-            yield key, object_value({"key": member, "value": member})
+            yield member_key(member, position), object_value({"key": member, "value": member})
         else:
             yield position, object_value({"key": number_value(position), "value": member})
+
+
+def member_key(key: Value, position: int) -> Key:
+    """Returns the key of a member of a collection. In a set, that's the member itself."""
+    if isinstance(key.data, str | int) and key.type.kind is not Kind.BOOL and not key.is_secret:
+        return key.data
+    return Keyless(position)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 from textwrap import wrap
 from typing import Final, TypeAlias
@@ -47,9 +47,18 @@ class Group(Record, eq=False, dict=True):
         """The number of lines, if each entry and each bracket has one."""
         return len(self.entries) + 2
 
-    def __str__(self) -> str:
-        """Returns the whole group on one line."""
+    @cached_property
+    def contents(self) -> Mapping[str | int, Outline]:
+        """The entries by their name, or else by their position."""
+        return {entry.name or position: entry.content for position, entry in enumerate(self.entries)}
+
+    @cached_property
+    def _line(self) -> str:
         return self.around([f"{entry.label()}{entry.content}" for entry in self.entries])
+
+    def __str__(self) -> str:
+        """Returns the whole group on one line. Cutting a table compares each part with all other rows."""
+        return self._line
 
     def around(self, texts: Sequence[str]) -> str:
         gap = " " if texts and self.opener.endswith("{") else ""

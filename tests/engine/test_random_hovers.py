@@ -139,6 +139,7 @@ ENVIRONMENTS = {
     "prod": 'stage = "prod"\nsize = 3\non = true\nzones = ["b", "a"]\npools = { a = { id = "q" }, b = { id = "" } }\n',
     "test": 'stage = "dev"\nzones = ["a"]\npools = { c = { id = "r", l = [1, 2] } }\n',
 }
+TFVARS = {f"envs/{name}.tfvars": text for name, text in ENVIRONMENTS.items()}
 INPUTS = {
     "string": 'var.stage | "a"',
     "number": "var.size | 1",
@@ -157,6 +158,7 @@ REPETITIONS = {
 }
 """The names that each one binds."""
 ROW = re.compile(r"(?P<names>[a-z, ]*)(?P<keys>\S*) += (?P<value>.*?)(?: # and \d+ more)?")
+NO_LITERAL = re.compile(r"[(…#]|^(\d+|no) (element|instance)")
 
 
 def random_resource(random):
@@ -199,19 +201,35 @@ def claims(text):
         yield from ((name, row["keys"], row["value"]) for name in names)
 
 
+def planned_results(folder, resources):
+    """Returns the results in each environment and resource, by the keys of their instance and row."""
+    write(folder, {**TFVARS, "main.tf": VARIABLES + "".join(resources)})
+    results = {}
+    for name in ENVIRONMENTS:
+        for (address, instance), rows in planned_inputs(folder, f"envs/{name}.tfvars").items():
+            results.setdefault((name, address), {}).update({instance + keys: result for keys, result in rows})
+    return results
+
+
+def false_claims(literals):
+    """Returns the claims whose value differs from one of the results that they cover."""
+    read_back = ask([value for value, *_ in literals])
+    # A value only holds if the code works: `[1][var.size] == null` is false, or fails.
+    return [
+        claim
+        for claim, written in zip(literals, read_back, strict=True)
+        if any(result != "fails" and json.loads(result, parse_float=Decimal) != written.value for result in claim[1])
+    ]
+
+
 @pytest.mark.engine
 def test_random_tables(tmp_path):
     random = Random(SEED)
     resources = [(number, *random_resource(random)) for number in range(400)]
-    tfvars = {f"envs/{name}.tfvars": text for name, text in ENVIRONMENTS.items()}
-    write(tmp_path, {**tfvars, "main.tf": VARIABLES + "".join(as_planned(*resource) for resource in resources)})
-    results = {}
-    for name in ENVIRONMENTS:
-        for (address, instance), rows in planned_inputs(tmp_path, f"envs/{name}.tfvars").items():
-            results.setdefault((name, address), {}).update({instance + block: result for block, result in rows})
+    results = planned_results(tmp_path, [as_planned(*resource) for resource in resources])
 
     text = VARIABLES + "".join(as_hovered(*resource) for resource in resources)
-    module = module_with_environments({**tfvars, "main.tf": text})
+    module = module_with_environments({**TFVARS, "main.tf": text})
     tree = module.files["main.tf"]
     claimed = []
     for (number, *resource), name in zip(resources, re.finditer("^input", text, re.MULTILINE), strict=True):
@@ -224,13 +242,66 @@ def test_random_tables(tmp_path):
     absent = [claim for claim in claimed if claim[0] == "(no instances)"]
     assert len(absent) > 50
     assert [claim for claim in absent if claim[1]] == []
-    literals = [claim for claim in claimed if not re.search(r"[(…#]|^(\d+|no) (element|instance)", claim[0])]
+    literals = [claim for claim in claimed if not NO_LITERAL.search(claim[0])]
     assert sum(bool(covered and keys) for _, covered, keys, *_ in literals) > 150
-    read_back = ask([value for value, *_ in literals])
-    # A value only holds if the code works: `[1][var.size] == null` is false, or fails.
-    false_values = [
-        claim
-        for claim, written in zip(literals, read_back, strict=True)
-        if any(result != "fails" and json.loads(result, parse_float=Decimal) != written.value for result in claim[1])
+    assert false_claims(literals) == []
+
+
+SOURCES = ["var.zones", "toset(var.zones)", "var.pools", "range(var.size)", "toset([5, 1, var.size])"]
+CONDITIONS = ["true", "true", "var.on", 'K != "a"', "K != 0", "K != var.size"]
+
+
+def random_loops(random):
+    """Returns a repetition, the key, header and condition of one or two nested loops, and a value that reads them."""
+    repetition = random.choice(list(REPETITIONS))
+    sources = [random.choice(SOURCES)]
+    if random.random() < 0.5:
+        sources.append("v0.l" if sources == ["var.pools"] else random.choice(SOURCES))
+    loops = [
+        (f"k{depth}", f"for k{depth}, v{depth} in {source}", random.choice(CONDITIONS).replace("K", f"k{depth}"))
+        for depth, source in enumerate(sources)
     ]
-    assert false_values == []
+    keys = [*REPETITIONS[repetition][:1], *(key for key, _, _ in loops)]
+    code = random_expression(random, "any", 2, INPUTS, [*keys, *(f"v{depth}" for depth in range(len(loops)))])
+    return repetition, loops, f"[{', '.join(keys)}, {code}]"  # With all keys in it, no two rows are joined.
+
+
+def in_loops(number, repetition, loops, body, function=""):
+    for _, header, condition in reversed(loops):
+        body = f"[{header} : {body} if {condition}]"
+    return f'resource "terraform_data" "r{number}" {{\n{repetition}\ninput = {function.format(body) or body}\n}}\n'
+
+
+def as_planned_rows(number, repetition, loops, code):
+    keys = "".join(f"[${{jsonencode({key})}}]" for key, _, _ in loops)
+    row = f'["{keys}", try(nonsensitive(jsonencode({code})), "fails")]'
+    return in_loops(number, repetition, loops, row, function="chunklist(flatten({}), 2)")
+
+
+@pytest.mark.engine
+def test_random_iterations(tmp_path):
+    random = Random(SEED)
+    resources = [(number, *random_loops(random)) for number in range(300)]
+    results = planned_results(tmp_path, [as_planned_rows(*resource) for resource in resources])
+
+    text = VARIABLES + "".join(in_loops(*resource, f"concat({code})") for *resource, code in resources)
+    module = module_with_environments({**TFVARS, "main.tf": text})
+    calls = re.finditer(r"^input = (?:\[for [^:]*: )+", text, re.MULTILINE)
+    claimed = []
+    for (number, *resource), call in zip(resources, calls, strict=True):
+        found = hover(module.files["main.tf"], module, call.end() + 1)
+        if found is None or found.explanation.shape.planned is None or found.span.start != call.end():
+            continue
+        for listing in found.explanation.shape.planned.listings:
+            for environment in listing.environments or ENVIRONMENTS:
+                planned = results.get((environment, f"r{number}"), {})
+                rows = {"".join(f"[{json.dumps(key)}]" for key in keys): cell for keys, cell in listing.cells.items()}
+                if str(rows.get("")) in ("(no instances)", "(no iterations)"):
+                    assert planned == {}, (environment, resource)
+                elif "" not in rows and listing.is_complete:
+                    assert rows.keys() == planned.keys(), (environment, resource)
+                    claimed += [(str(cell), [planned[keys]], environment, resource) for keys, cell in rows.items()]
+
+    literals = [claim for claim in claimed if not NO_LITERAL.search(claim[0])]
+    assert len(literals) > 500
+    assert false_claims(literals) == []

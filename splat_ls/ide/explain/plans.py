@@ -1,21 +1,22 @@
-"""Evaluates a node as plans do: in each environment, and in each instance of the blocks around it."""
+"""Evaluates a node as plans do: in each environment, and in each instance and iteration around it."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
+from itertools import islice
 from typing import Final, TypeAlias
 
 from splat_ls.evaluate.evaluate import evaluate, new_state
-from splat_ls.evaluate.loops import body_scope
+from splat_ls.ide.explain.iterations import iterations, loops_read
 from splat_ls.ide.explain.value_table import Cell, Listing, Words
-from splat_ls.module.known_instances import InstanceKeys, instances_read
+from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys, instances_read
 from splat_ls.module.module import Module
 from splat_ls.module.variables import is_secret
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import address_length, leading_address, prefix
 from splat_ls.splat.site import step_name
-from splat_ls.syntax.nodes import Call, Node, Traversal, mentions, walk
+from splat_ls.syntax.nodes import Call, Traversal, mentions, walk
 from splat_ls.text.markup import code_span
 from splat_ls.text.record import Record, replace
 from splat_ls.value.guard import UNGUARDED
@@ -42,6 +43,8 @@ class Planned(Record):
     files: tuple[str, ...] = ()
     """The tfvars files that set the node's variables."""
     skipped: int = 0
+    is_written: bool = False
+    """Whether these are a block's arguments, which its provider may change."""
 
     @property
     def only_cell(self) -> Cell | None:
@@ -52,11 +55,13 @@ class Planned(Record):
 
 
 class _Sample(Record):
-    """The values in one environment. There are none if the block has no instances."""
+    """The values in one environment, by instance and iteration."""
 
     values: Mapping[InstanceKeys, Value]
-    instance_count: int
-    cost: int
+    row_count: int = 0
+    may_have_more: bool = False
+    cost: int = 0
+    why_empty: Words = Words("no instances")
 
 
 class Plans(Record, dict=True):
@@ -102,8 +107,10 @@ class Plans(Record, dict=True):
         for_any_caller = str(view(common_value(self.context)))
         if all(cell is None or str(cell) == for_any_caller for cell in map(view, self.values)):
             return None
-        if _reads_loop_variable(self.context) and None in map(view, self.values):
-            return None  # It's only known where the loop has one element, which its `if` may well drop.
+        return self.table(view)
+
+    def table(self, view: View) -> Planned:
+        """Returns a view of all values."""
         listings = [_listing(name, sample, view) for name, sample in self._samples.items()]
         if all(map(_is_uniform, listings)):
             listings = [_without_keys(listing) for listing in listings]
@@ -137,7 +144,7 @@ class Plans(Record, dict=True):
     def _variables(self) -> frozenset[str]:
         """The variables that the node can depend on, which may be fewer than its attribute's."""
         context = self.context
-        code = _with_loops(context)
+        code = loops_read(context).code
         in_attribute = context.module.variables_read(context.placed)
         if any(mentions(code, name) for name in context.attribute.scope.bound):
             return in_attribute
@@ -170,7 +177,7 @@ def ends_up_secret(context: Context) -> bool:
 
 
 def common_value(context: Context) -> Value:
-    """Returns what holds for a node with any caller, and in all instances and turns of loops."""
+    """Returns what holds for a node with any caller, and in all instances and iterations."""
     return unknown_value() if may_be_missing(context, context.scope) else context.value()
 
 
@@ -187,36 +194,38 @@ def _in_module(context: Context, module: Module) -> Context:
     return context if module is context.module else replace(context, attribute=AttributeContext(module, context.placed))
 
 
-def _with_loops(context: Context) -> Node:
-    """Returns the outermost loop whose variables a node can use, or else the node."""
-    return next(iter(context.enclosing_loops), context.node)
-
-
-def _reads_loop_variable(context: Context) -> bool:
-    return any(mentions(context.node, name) for loop in context.enclosing_loops for name in loop.names)
-
-
 def _sample(planned: Context, budget: int) -> _Sample:
-    """Evaluates a node in the instances of one plan, until the budget is spent."""
-    if planned.attribute.reach is Tristate.NO:
-        return _Sample({}, instance_count=0, cost=0)
-    instances = instances_read(planned.module, planned.placed, _with_loops(planned))
-    values = {}
+    """Evaluates a node in the instances and iterations of one plan, until the budget is spent."""
+    read = loops_read(planned)
+    instances = instances_read(planned.module, planned.placed, read.code)
+    if planned.attribute.reach is Tristate.NO or not instances:
+        return _Sample({})
+
+    state = new_state()
+    limit = min(budget // 2, MAX_STEPS)  # Listing the iterations has to leave some steps for their values.
+    rows: list[tuple[InstanceKeys, Scope]] = []
     cost = 0
     for instance in instances:
-        value, steps = _evaluate(planned, planned.attribute.scope.with_names(instance.bound))
-        values[instance.keys] = value
-        cost += steps + value.size
+        found = iterations(read.loops, planned.attribute.scope.with_names(instance.bound), state, limit)
+        rows += [((*instance.keys, *keys), scope) for keys, scope in islice(found, MAX_LISTED - len(rows))]
+        cost = MAX_STEPS - state.steps
+        if cost > limit:
+            break
+    may_have_more = cost > limit or MAX_LISTED in (len(instances), len(rows))
+
+    values = {}
+    for keys, scope in rows:
+        values[keys], steps = _evaluate(planned, scope)
+        cost += steps + values[keys].size
         if cost > budget:
             break
-    return _Sample(values, instance_count=len(instances), cost=cost)
+    why_empty = _NOT_KNOWN if may_have_more else Words("no iterations")
+    return _Sample(values, row_count=len(rows), may_have_more=may_have_more, cost=cost, why_empty=why_empty)
 
 
 def _evaluate(context: Context, scope: Scope) -> tuple[Value, int]:
-    """Returns a node's value for any element of the loops around it, and the number of steps that this took."""
+    """Returns a node's value, and the number of steps that this took."""
     state = new_state()
-    for loop in context.enclosing_loops:
-        scope = body_scope(loop, state.value(loop.source, scope), scope)
     attempt = state.attempt_value(context.expression, scope, UNGUARDED)
     value = attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
     if may_be_missing(context, scope):
@@ -226,9 +235,9 @@ def _evaluate(context: Context, scope: Scope) -> tuple[Value, int]:
 
 def _listing(environment: str, sample: _Sample, view: View) -> Listing:
     if not sample.values:
-        return Listing((environment,), {(): Words("no instances")})
+        return Listing((environment,), {(): sample.why_empty})
     cells = {keys: view(value) or _why_not_shown(value) for keys, value in sample.values.items()}
-    listing = Listing((environment,), cells, instance_count=sample.instance_count)
+    listing = Listing((environment,), cells, row_count=sample.row_count, may_have_more=sample.may_have_more)
     is_unknown = _is_uniform(listing) and _NOT_KNOWN in cells.values()
     return _without_keys(listing) if is_unknown else listing
 
@@ -258,7 +267,7 @@ def _merged(
     groups: dict[object, list[Listing]] = {}
     for listing, own_files in zip(listings, files, strict=False):
         rest = None if listing.is_complete else own_files
-        content = listing.instance_count, *listing.cells, *map(str, listing.cells.values()), rest
+        content = listing.row_count, *listing.cells, *map(str, listing.cells.values()), rest
         groups.setdefault(content, []).append(listing)
     merged = []
     for group in groups.values():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from splat_ls.failures.phrases import as_clause
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
 from splat_ls.ide.explain.value_table import Cell, Words
@@ -14,6 +15,8 @@ from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import exact_address, whole_block
 from splat_ls.semantic.splats import plain_splat
 from splat_ls.sources.declaration import tfvars_address
+from splat_ls.splat.site import Role, step_name
+from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import (
     Binary,
     Call,
@@ -24,6 +27,7 @@ from splat_ls.syntax.nodes import (
     TemplateFor,
     Traversal,
     Tuple,
+    reads_loop,
     unwrap,
     walk,
 )
@@ -66,8 +70,10 @@ def values_of(context: Context) -> Shape:
     """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
     if context.placed.blocks[-1].type == "variable":
         return Shape()  # `type = list(string)` only looks like a call.
-    if context.attribute.takes_addresses or not is_computed(context.node):
+    if context.attribute.takes_addresses:
         return Shape()
+    if not is_computed(context.node) and not any(reads_loop(context.node, loop) for loop in context.enclosing_loops):
+        return Shape()  # It's a literal, which `"${name}-${zone}"` isn't.
     match context.node:
         case Call(name=name) if has_trait(name, Trait.SERIALIZES):
             return Shape()  # `jsonencode({ … })` would show its argument again, with escapes.
@@ -123,11 +129,42 @@ def telling_value(context: Context) -> Outline | None:
 
 def planned_values(plans: Plans) -> Planned | None:
     """Returns the values of a node with defaults and tfvars, if they say more than its value for any caller."""
-    return plans.show(partial(_planned_cell, plans.context))
+    return _as_written(plans) or plans.show(partial(_planned_cell, plans.context))
 
 
 def counted(number: int, noun: str) -> Words:
     return Words(f"{number or 'no'} {noun}{'' if number == 1 else 's'}")
+
+
+def _as_written(plans: Plans) -> Planned | None:
+    """Returns the values that a block gives `cidr_block`, for `aws_subnet.private[*].cidr_block`."""
+    argument = _splatted_argument(plans.context)
+    if argument is None or all(value.is_wholly_known for value in plans.values):
+        return None
+    written = Plans(argument, budget=plans.budget).without_placeholders()
+    view = partial(_telling_outline, argument)
+    if not any(map(view, written.values)):
+        return None
+    table = written.table(view)
+    label = "As written" if table.label == "Value" else f"As written, {as_clause(table.label)}"
+    return replace(table, label=label, is_written=True)
+
+
+def _splatted_argument(context: Context) -> Context | None:
+    """Returns the value of `name` in the block `a.b`, for `a.b[*].name` or `values(a.b)[*].name`."""
+    splat = plain_splat(context)
+    if splat is None or splat.role is Role.MAP or len(splat.site.each_steps) != 1:
+        return None
+    source = splat.site.source
+    if isinstance(source, Call) and source.name == "values" and source.arguments:
+        source = source.arguments[0]
+    resource = whole_block(context, source)
+    if resource is None or resource.block.type not in ("resource", "data") or resource.is_overridden:
+        return None  # A module's outputs have nothing to do with its arguments.
+    attribute = resource.block.attribute(step_name(splat.site.each_steps[0]) or "")
+    if attribute is None or attribute.value is None:
+        return None
+    return AttributeContext(context.module, PlacedAttribute(attribute, start=0, blocks=(resource.block,))).root
 
 
 def _telling_outline(context: Context, value: Value) -> Outline | None:

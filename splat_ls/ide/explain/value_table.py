@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from os.path import commonprefix
+from itertools import zip_longest
 from typing import Final, TypeAlias
 
-from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys
+from splat_ls.ide.explain.difference import distinct_lines
+from splat_ls.module.known_instances import InstanceKeys, Key, Keyless
 from splat_ls.text.markup import visible
-from splat_ls.text.record import Record, replace
-from splat_ls.value.outline import Entry, Group, Outline, single_line
+from splat_ls.text.record import Record
+from splat_ls.value.outline import Outline
 from splat_ls.value.shown import string_code
 
 _NAMES_WIDTH: Final = 32
-_KEYS_WIDTH: Final = 30
-_MIN_VALUE_WIDTH: Final = 40
+_MIN_KEYS_WIDTH: Final = 40
+_MIN_VALUE_WIDTH: Final = 33
 
 
 class Words(Record):
@@ -35,12 +36,14 @@ class Listing(Record):
 
     environments: tuple[str, ...]
     cells: Mapping[InstanceKeys, Cell]
-    instance_count: int = 1
-    """It includes the instances that weren't evaluated."""
+    row_count: int = 1
+    """The number of instances or iterations, including those that weren't evaluated."""
+    may_have_more: bool = False
+    """Whether they were only counted up to a limit."""
 
     @property
     def is_complete(self) -> bool:
-        return len(self.cells) == self.instance_count < MAX_LISTED
+        return len(self.cells) == self.row_count and not self.may_have_more
 
 
 def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height: int) -> list[str]:
@@ -51,21 +54,23 @@ def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height
     footer = [f"# and {skipped} more"] if skipped else []
 
     names: list[str] = []
-    keys: list[Cell] = []
-    cells: list[Cell] = []
+    keys: list[InstanceKeys] = []
+    cells: list[Outline] = []
     notes: list[str] = []
     for listing, line_count in zip(listings, _line_counts(listings, height - len(footer)), strict=True):
         shown = _most_varied(listing.cells, line_count, listings)
         blanks = [""] * (line_count - 1)
         names += [_names(listing.environments), *blanks]
-        keys += map(_keys_code, shown)
-        cells += [listing.cells[instance] for instance in shown]
+        keys += shown
+        cells += [_outline(listing.cells[instance]) for instance in shown]
         notes += [*blanks, _note(listing, line_count)]
 
-    columns = [_padded(column) for column in (names, _distinct_lines(keys, _KEYS_WIDTH)) if any(column)]
+    width -= max(map(len, notes))
+    spare = width - max(map(len, names)) - len("  = ") - max(len(str(cell)) for cell in cells)
+    key_lines = _key_lines(keys, max(spare, _MIN_KEYS_WIDTH))
+    columns = [_padded(column) for column in (names, key_lines) if any(column)]
     labels = [" ".join(parts) for parts in zip(*columns, strict=True)]
-    room = width - len(f"{labels[0]} = ") - max(map(len, notes))
-    values = _distinct_lines(cells, max(room, _MIN_VALUE_WIDTH))
+    values = distinct_lines(cells, max(width - len(f"{labels[0]} = "), _MIN_VALUE_WIDTH))
     return [f"{label} = {value}{note}" for label, value, note in zip(labels, values, notes, strict=True)] + footer
 
 
@@ -96,65 +101,35 @@ def _names(environments: Sequence[str]) -> str:
     return names if count == len(environments) else f"{names} and {len(environments) - count} more"
 
 
-def _keys_code(keys: InstanceKeys) -> str:
-    return "".join(f"[{string_code(key) if isinstance(key, str) else key}]" for key in keys)
+def _outline(cell: Cell) -> Outline:
+    return str(cell) if isinstance(cell, Words) else cell
+
+
+def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
+    """Returns the keys of each row, such as `["web"][0]`. Those of each block or loop get a share of the width."""
+    levels = list(zip_longest(*[map(_key_code, keys) for keys in rows], fillvalue=""))
+    lengths = [max(map(len, codes)) for codes in levels]
+    width -= len("[]") * len(levels)
+    lines = [""] * len(rows)
+    for codes, length in zip(levels, lengths, strict=True):
+        room = max(width - sum(lengths) + length, width // len(levels))
+        lines = [line + (code and f"[{code}]") for line, code in zip(lines, distinct_lines(codes, room), strict=True)]
+    return lines
+
+
+def _key_code(key: Key) -> str:
+    if isinstance(key, Keyless):
+        return "…"
+    return string_code(key) if isinstance(key, str) else str(key)
 
 
 def _note(listing: Listing, line_count: int) -> str:
-    more = listing.instance_count - line_count
-    if listing.instance_count == MAX_LISTED:
-        return f" # and {more}+ more"
+    more = listing.row_count - line_count
+    if listing.may_have_more:
+        return f" # and {more}+ more" if more else " # and maybe more"
     return f" # and {more} more" if more else ""
 
 
 def _padded(column: Sequence[str]) -> list[str]:
     width = max(map(len, column))
     return [text.ljust(width) for text in column]
-
-
-def _distinct_lines(cells: Sequence[Cell], width: int) -> list[str]:
-    """Returns each cell in about `width` characters. Different cells never look the same."""
-    outlines = [str(cell) if isinstance(cell, Words) else cell for cell in cells]
-    if any(len(str(outline)) > width for outline in outlines):
-        outlines = _without_common_attributes(outlines)
-    lines = {str(outline): _cut(outline, width) for outline in outlines}
-    lines = _told_apart(lines, width)
-    return [lines[str(outline)] for outline in outlines]
-
-
-def _without_common_attributes(outlines: Sequence[Outline]) -> list[Outline]:
-    """Leaves out the attributes that all of several different maps have: `{ Env = "dev", … }`."""
-    maps = [outline for outline in outlines if isinstance(outline, Group) and outline.opener == "{"]
-    if len(set(map(str, maps))) < 2:
-        return list(outlines)
-    common = set.intersection(*({(entry.name, str(entry.content)) for entry in map_.entries} for map_ in maps))
-    shortened: dict[Outline, Outline] = {}
-    for map_ in maps:
-        own = [entry for entry in map_.entries if (entry.name, str(entry.content)) not in common]
-        if len(own) < len(map_.entries):
-            shortened[map_] = replace(map_, entries=[*own, Entry("…")])
-    return [shortened.get(outline, outline) for outline in outlines]
-
-
-def _cut(outline: Outline, width: int) -> str:
-    line = single_line(outline, width)
-    is_empty = isinstance(outline, Group) and line == outline.around(["…"])  # Its first entry is too long.
-    return _excerpt(str(outline), start=0, width=width) if is_empty or len(line) > width else line
-
-
-def _told_apart(lines: Mapping[str, str], width: int) -> dict[str, str]:
-    """Maps whole texts to their lines. Where lines are equal, they start shortly before the texts differ instead."""
-    distinct = dict(lines)
-    for line, count in Counter(lines.values()).items():
-        if count > 1:
-            texts = [text for text in lines if lines[text] == line]
-            start = max(len(commonprefix(texts)) - width // 2, 0)  # noqa: RUF071 (these aren't paths)
-            distinct |= _told_apart({text: _excerpt(text, start=start, width=width) for text in texts}, width)
-    return distinct
-
-
-def _excerpt(text: str, *, start: int, width: int) -> str:
-    end = start + width - 1
-    before = "…" if start else ""
-    after = "…" if end < len(text) else ""
-    return before + text[start:end] + after

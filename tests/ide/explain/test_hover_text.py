@@ -14,11 +14,8 @@ from tests.module.support import module_with_environments
 
 FOLDER = Path(__file__).parent / "hovers"
 DECLARATIONS = (FOLDER / "declarations.txt").read_text("utf-8")
-EXAMPLES = [
-    example
-    for topic in ("calls", "loops", "mistakes", "names", "repetition", "shapes", "splats", "values", "tables")
-    for example in (FOLDER / f"{topic}.txt").read_text("utf-8").split("\n\n")
-]
+TOPICS = sorted(path for path in FOLDER.glob("*.txt") if path.stem != "declarations")
+EXAMPLES = [example for topic in TOPICS for example in topic.read_text("utf-8").split("\n\n")]
 
 
 def hover_lines(marked):

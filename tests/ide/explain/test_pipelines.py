@@ -78,6 +78,9 @@ SUBNETS = """One object for each subnet of each network
 Type: list(object({ key = string, vpc = string }))
 By default: [{ key = "dev-app", vpc = (string) }, { key = "prod-db", vpc = (string) }]"""
 NETWORK = """Each element of `var.networks`
+By default:
+["dev"]  = { cidr = "10.1.0.0/16", public = true, … }
+["prod"] = { cidr = "10.0.0.0/16", public = false, … }
 Type:
 object({
   cidr    = string
@@ -87,7 +90,10 @@ object({
 HOVERS = {
     "name, $0network in": NETWORK,
     "in $0network.subnets": NETWORK,
-    "${subnet.$0name}": "The `name` of each element of `network.subnets`\nType: string",
+    "${subnet.$0name}": (
+        'The `name` of each element of `network.subnets`\nBy default:\n["dev"][0]  = "app"\n["prod"][0] = "db"\n'
+        "Type: string"
+    ),
     "$0flatten(": SUBNETS,
     "$0subnets = flatten": SUBNETS,
     "local.$0subnets": SUBNETS,

@@ -37,7 +37,13 @@ def table(tfvars, repetition=""):
 def test_different_values_never_look_the_same(values):
     lines = table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)})
     assert len({line.partition(" = ")[2] for line in lines}) == len(values)
-    assert max(map(len, lines)) <= 78
+
+
+@given(st.lists(VALUES, min_size=2, max_size=2, unique=True))
+def test_two_values_fit_and_keep_their_quotes(values):
+    for line in table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)}):
+        assert len(line) <= 76
+        assert re.fullmatch(r'(k\d|e\d|"[abx…]*"|[][{}…,= ])*', line)
 
 
 def test_a_table_counts_the_environments_that_have_no_room():

@@ -1,0 +1,74 @@
+"""Lists the iterations of the loops around a node, as `known_instances` lists the instances of its blocks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TypeAlias
+
+from splat_ls.evaluate.loops import body_scope, loop_members, member_scope
+from splat_ls.module.known_instances import InstanceKeys, member_key
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Expression, For, TemplateFor, Tuple, reads_loop
+from splat_ls.text.record import Record
+from splat_ls.value.guard import has_truth
+from splat_ls.value.scope import Scope
+from splat_ls.value.state import MAX_STEPS, EvalState
+from splat_ls.value.value import Tristate
+
+_Filtered: TypeAlias = "tuple[For | TemplateFor, Expression | None]"
+"""A loop, and its `if` unless the node is in there."""
+
+
+class LoopsRead(Record):
+    """The loops that can change a node's value, outermost first."""
+
+    loops: tuple[_Filtered, ...]
+    code: Tuple
+    """The node, and the sources and conditions of these loops."""
+
+
+def loops_read(context: Context) -> LoopsRead:
+    """Leaves out the loops that only repeat a value, like the outer one of `[for a in x : [for b in y : b]]`."""
+    node = context.expression
+    loops = []
+    code = [node]
+    for loop in reversed(context.enclosing_loops):
+        if not any(reads_loop(part, loop) for part in code):
+            continue
+        code.append(loop.source)
+        condition = None
+        if isinstance(loop, For) and loop.condition and node.start < loop.condition.start:
+            condition = loop.condition
+            code.append(condition)
+        loops.append((loop, condition))
+    return LoopsRead(tuple(reversed(loops)), code=Tuple(node.start, node.end, tuple(code)))
+
+
+def iterations(
+    loops: Sequence[_Filtered], scope: Scope, state: EvalState, budget: int
+) -> Iterator[tuple[InstanceKeys, Scope]]:
+    """Yields the keys and the scope of each iteration, until `state` has spent the budget.
+
+    If the members of a source are unknown or secret, one iteration without a key covers all.
+    """
+    if not loops:
+        yield (), scope
+        return
+    (loop, condition), *inner_loops = loops
+    source = state.value(loop.source, scope)
+    if source.length is None or source.is_secret:
+        yield from iterations(inner_loops, body_scope(loop, source, scope), state, budget)
+        return
+    for position, ((key, member), _) in enumerate(loop_members(source, state)):
+        inner = member_scope(loop, source, (key, member), scope)
+        if condition is None or not _is_dropped(condition, inner, state):
+            for keys, innermost in iterations(inner_loops, inner, state, budget):
+                yield (member_key(key, position), *keys), innermost
+        if MAX_STEPS - state.steps > budget:
+            return
+
+
+def _is_dropped(condition: Expression, scope: Scope, state: EvalState) -> bool:
+    """Returns whether an `if` is false. The rows that `if name == var.secret` leaves would give the secret away."""
+    truth = state.value(condition, scope)
+    return has_truth(truth, False) is Tristate.YES and not truth.is_secret
