@@ -19,7 +19,7 @@ from splat_ls.fixes.replace import replace_node
 from splat_ls.ide.explain.explanation import Explanation, explain
 from splat_ls.ide.explain.mistake import failures_in
 from splat_ls.ide.explain.names import explain_expression
-from splat_ls.ide.explain.plans import Plans
+from splat_ls.ide.explain.plans import Planned, Plans, first_environment
 from splat_ls.ide.explain.shape import planned_values, telling_value, type_of, written_type
 from splat_ls.ide.explain.value_table import Cell, Words, table_lines
 from splat_ls.lint.checker import check_once
@@ -35,7 +35,7 @@ from splat_ls.splat.render import one_line
 from splat_ls.syntax.nodes import For, Traversal, Variable
 from splat_ls.text.markup import visible
 from splat_ls.value.outline import enclosed, lay_out
-from splat_ls.value.shown import Detail, may_show
+from splat_ls.value.shown import Detail, may_show, value_outline
 from splat_ls.value.value import Nullness, Tristate, Value
 from splat_ls.workspace.files import VarFile
 
@@ -72,7 +72,7 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
     snippet.problems.print()
     findings = check_once(snippet.tree, snippet.module, Settings(), RULES)
     explanation = explain_expression(snippet.context) or Explanation()
-    result = _result(Plans(snippet.context, budget=sys.maxsize), findings)
+    result = _result(Plans(snippet.context, budget=sys.maxsize), findings, has_var_file=bool(var_files))
     for line in (*_meaning(snippet, explanation), *result, *_undeclared(snippet), *map(_report, findings)):
         click.echo(visible(line))
     return 0
@@ -87,7 +87,8 @@ def _page(rule: Rule, *, examples: bool) -> list[str]:
 
 
 def _report(finding: Finding) -> str:
-    return f"{finding.severity.value.capitalize()}: {finding.full_message} ({finding.code})"
+    advice = f": use {finding.fixes[0].advice()}" if finding.fixes else ""
+    return f"{finding.severity.value.capitalize()}: {finding.message}{advice} ({finding.code})"
 
 
 def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
@@ -118,7 +119,7 @@ def _with_inner_equivalent(snippet: Snippet) -> str | None:
     return None
 
 
-def _result(plans: Plans, findings: Sequence[Finding]) -> Iterator[str]:
+def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) -> Iterator[str]:
     """Yields the type and values of an expression, even those that a hover leaves out, or why there are none."""
     context = plans.context
     value = context.value()
@@ -130,18 +131,37 @@ def _result(plans: Plans, findings: Sequence[Finding]) -> Iterator[str]:
 
     yield from _labeled("Type:", _lines(type_of(context) if value.type.kinds else "unknown"))
     planned = planned_values(plans)
-    if planned and planned.only_cell is None:
-        yield from _labeled("Value:", table_lines(planned.listings, planned.skipped, width=_WIDTH, height=_HEIGHT))
-        return
-    yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))
+    lines, files = _in_plans(plans, planned, is_reported=is_reported)
+    if planned and planned.is_written:
+        yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))
+        yield f"{planned.label.replace('`', '')}:"
+        yield from _labeled("", lines)
+    elif planned and planned.only_cell is None:
+        yield from _labeled("Value:", lines)
+    elif files:
+        yield from _labeled("Value:", lines)
+        if has_var_file and len(lines) == 1:
+            yield from _labeled("Default:", lines)  # Scripts still read this line.
+        yield from _labeled("From:", files)
+    else:
+        yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))
+        yield from _labeled("Default:", lines)
+
+
+def _in_plans(plans: Plans, planned: Planned | None, *, is_reported: bool) -> tuple[Sequence[str], Sequence[str]]:
+    """Returns the lines about the value with defaults and tfvars, and the tfvars files that it comes from."""
     if planned and planned.only_cell:
-        yield from _labeled("Default:", _lines(planned.only_cell))
-        yield from _labeled("From:", planned.files)
-    elif written := written_type(context):
-        yield from _labeled("Default:", _lines(enclosed("(", written, ")")))
-    elif plans.failing and not is_reported:
-        yield from _labeled("Default:", [_failure(plans.failing[0].by_default)])
-        yield from _labeled("From:", plans.files_in(plans.failing[0].module))
+        return _lines(planned.only_cell), planned.files
+    if planned:
+        return table_lines(planned.listings, planned.skipped, width=_WIDTH, height=_HEIGHT), planned.files
+    first = first_environment(plans.context)
+    if value_outline(first.by_default.value()) and not value_outline(plans.values[0]):
+        return ["hidden, since it may be a password"], plans.files_in(first.module)
+    if written := written_type(plans.context):
+        return _lines(enclosed("(", written, ")")), plans.files_in(first.module)
+    if plans.failing and not is_reported:
+        return [_failure(plans.failing[0].by_default)], plans.files_in(plans.failing[0].module)
+    return (), ()
 
 
 def _lines(cell: Cell) -> list[str]:
