@@ -74,6 +74,19 @@ test("values are listed for each instance", async () => {
   await page.locator("#here pre", { hasText: '["db"]  = "10.0.2.0/24"' }).waitFor();
 });
 
+test("values are listed for each iteration of a nested loop", async () => {
+  await page.getByLabel("Examples").focus();
+  await page.getByLabel("Examples").selectOption("Follow a nested loop");
+  await page.locator(".cm-line", { hasText: "cidrsubnet" }).click({ position: { x: 85, y: 10 } }); // On `cidr`.
+  await page.locator("#here pre", { hasText: '["prod"][1] = "10.0.1.0/24"' }).waitFor();
+});
+
+test("a splat shows the arguments as written", async () => {
+  await editorOf(page).fill('resource "a" "b" {\n  count = 2\n  port = 80 + count.index\n}\nports = a.b[*].port');
+  await page.locator("#here h2", { hasText: "As written" }).waitFor();
+  await page.locator("#here pre", { hasText: "[1] = 81" }).waitFor();
+});
+
 test("a length is shown in words", async () => {
   await editorOf(page).fill('variable "n" { default = 2 }\nresource "a" "b" { count = var.n }\nids = a.b[*].id');
   await page.locator("#here pre", { hasText: "2 instances" }).waitFor();
