@@ -143,8 +143,8 @@ def _as_written(plans: Plans) -> Planned | None:
         return None
     written = Plans(argument, budget=plans.budget).without_placeholders()
     view = partial(_telling_outline, argument)
-    if not any(map(view, written.values)):
-        return None
+    if not any(view(value) for value in written.values if not value.is_null):
+        return None  # With `ipv6_cidr_block = null`, the provider decides.
     table = written.table(view)
     label = "As written" if table.label == "Value" else f"As written, {as_clause(table.label)}"
     return replace(table, label=label, is_written=True)
