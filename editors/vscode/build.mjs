@@ -9,8 +9,9 @@ const pip = (...args) => execFileSync(process.env.PYTHON ?? "python3", ["-m", "p
 pip("wheel", "--no-deps", "--wheel-dir", "dist", "../..");
 const wheel = `dist/${readdirSync("dist")[0]}`;
 const anywhere = ["--platform", "any", "--implementation", "py", "--abi", "none", "--python-version", "3.10", "--only-binary", ":all:"];
-// pip leaves out what only Python 3.10 needs if it runs on a newer one.
-pip("install", "--no-compile", "--target", "server", ...anywhere, wheel, "exceptiongroup", "tomli");
+// The playground's libraries, and what only Python 3.10 needs. That leaves out msgspec, which is compiled for one Python.
+const libraries = ["--no-deps", "--requirement", "../web/requirements.txt", "exceptiongroup", "tomli"];
+pip("install", "--no-compile", "--target", "server", ...anywhere, wheel, ...libraries);
 // Scripts and the origin of the wheel, which only make sense on this machine.
 readdirSync("server").filter((name) => /^(bin|splat_ls-.*)$/.test(name)).forEach((name) => rmSync(`server/${name}`, { recursive: true }));
 writeFileSync("server/__main__.py", "from splat_ls.__main__ import main\n\nmain()\n");

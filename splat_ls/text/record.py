@@ -1,7 +1,7 @@
 """The base class of all records, and the only file that knows msgspec.
 
-Structs are quicker than dataclasses to define, create and copy, which saves a fifth of each run. But the playground's
-memory snapshot can't hold a compiled module, so records are dataclasses where msgspec isn't installed.
+Structs are quicker than dataclasses to define, create and copy, which saves a fifth of each run. But msgspec is
+compiled, so neither the playground nor the VS Code extension includes it. Without it, records are dataclasses.
 
 A record is frozen and compares by its fields. It can say otherwise with these options:
 

@@ -37,7 +37,8 @@ export async function serverOptions(context: vscode.ExtensionContext, output: vs
   }
   output.info(`Running on ${python}`);
   // Compiled modules are kept in the storage because the extension's own folder can be read-only.
-  const isolated = ["-I", "-X", `pycache_prefix=${storage}/pycache`];
+  // `-S` hides the interpreter's own packages, such as a msgspec that's too old.
+  const isolated = ["-I", "-S", "-X", `pycache_prefix=${storage}/pycache`];
   return { command: python, args: [...isolated, context.asAbsolutePath("server"), "serve"] };
 }
 
