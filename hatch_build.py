@@ -6,6 +6,7 @@ Warns if the table of resources is old.
 from __future__ import annotations
 
 import os
+import platform
 import re
 import sys
 from datetime import date, datetime, timedelta, timezone
@@ -25,6 +26,8 @@ class TableBuildHook(BuildHookInterface[Any]):
     """Adds `hcl.tables` to wheels. Editable installs build the tables from the grammar, which may still change."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        if sys.version_info < (3, 10):  # noqa: UP036 (pip only checks `requires-python` after the build.)
+            sys.exit(f"splat-ls needs Python 3.10 or newer, but this is {platform.python_version()}.")
         if version == "editable":
             return
         note = Path(self.root, "splat_ls", "schemas", "README.md")
