@@ -8,61 +8,67 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from benchmarks import check, comparison, inputs, server, with_findings
-from benchmarks.process import install
+from benchmarks import check, inputs, server, small_module, with_findings
+from benchmarks.versions import Version, install_commit, install_working_tree
 
 
 def main() -> None:
     options = _parse_options()
     scale = 0.01 if options.smoke else 1
+    runs = 1 if options.smoke else options.runs
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name).resolve()
-        install(folder / "installed")
+        versions = [install_working_tree(folder / "installed")]
+        if options.against:
+            versions.append(install_commit(options.against, folder / "against"))
+
+        _print_table(small_module.costs(folder / "small", versions, scale))
         if options.repository:
-            _print_table(check.repositories(options.repository, options.other_version))
-        if not options.compare:
-            generated = folder / "generated" / "main.tf"
-            inputs.one_file(generated.parent, lines=round(50_000 * scale))
-            deployed = folder / "six-environments" / "main.tf"
-            inputs.with_environments(deployed.parent, lines=round(3000 * scale), environments=6)
-            files = [path.resolve() for path in (options.file, deployed, generated) if path]
-            _print_table(server.typing(files, scale))
-            _print_table(with_findings.waits(folder / "findings", scale, options.other_version))
-            if options.callers:
-                root, file = options.callers
-                _print_table(server.callers((root / file).resolve(), root.resolve(), scale))
-            elif options.smoke:
-                _print_table(server.callers(generated, generated.parent, scale))
-            _print_table(check.growth(folder / "growth", scale))
-            _print_table(check.generated(folder / "inputs", scale, options.other_version))
-        if options.compare or options.smoke:
-            _print_table(comparison.compare(folder / "comparison", limit=1 if options.smoke else None))
+            _print_table(check.repositories(options.repository, versions, runs))
+        _print_table(server.typing(_files_to_type_in(folder, options.file, scale), versions, scale))
+        if options.callers:
+            root, file = options.callers
+            _print_table(server.callers((root / file).resolve(), root.resolve(), versions[0], scale))
+        if options.generated or options.smoke:
+            _print_generated(folder, versions, runs, scale)
+        if options.smoke:
+            called = folder / "generated" / "main.tf"
+            _print_table(server.callers(called, called.parent, versions[0], scale))
 
 
 def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description=__doc__)
     add = parser.add_argument
     add("--repository", type=Path, nargs="+", action="extend", default=[], help="folders to time `check` and tflint in")
-    add(
-        "--other-version",
-        type=Path,
-        metavar="PROGRAM",
-        help="the splat-ls of another virtual environment, to measure next to this one",
-    )
+    add("--runs", type=int, default=3, help="how often to check each repository (default: %(default)s)")
     add("--file", type=Path, help="a real file to time keystrokes in; it isn't changed")
+    add("--against", metavar="COMMIT", help="measure that commit too, in pairs with the working tree")
     add(
         "--callers", type=Path, nargs=2, metavar=("ROOT", "FILE"), help="a repository, and a shared module's file in it"
     )
-    add("--compare", action="store_true", help="count the failing modules that each tool reports instead")
-    add("--smoke", action="store_true", help="only show that it runs, with small inputs and the installed tools")
+    add("--generated", action="store_true", help="also measure growth, environments and many findings")
+    add("--smoke", action="store_true", help="only show that it runs, with small inputs")
     options = parser.parse_args()
-
-    needed = set(comparison.PEERS) if options.compare else set()
-    if options.repository:
-        needed.add("tflint")
-    if missing := [tool for tool in sorted(needed) if not shutil.which(tool)]:
-        parser.error(f"not on PATH: {', '.join(missing)}")
+    if options.runs < 1:
+        parser.error("--runs must be at least 1")
+    if options.repository and not shutil.which("tflint"):
+        parser.error("--repository needs tflint on PATH")
     return options
+
+
+def _files_to_type_in(folder: Path, real_file: Path | None, scale: float) -> Iterator[Path]:
+    if real_file:
+        yield real_file.resolve()
+    inputs.with_environments(folder / "six-environments", lines=round(3000 * scale), environments=6)
+    yield folder / "six-environments" / "main.tf"
+    inputs.one_file(folder / "generated", lines=round(50_000 * scale))
+    yield folder / "generated" / "main.tf"
+
+
+def _print_generated(folder: Path, versions: Sequence[Version], runs: int, scale: float) -> None:
+    _print_table(with_findings.waits(folder / "findings", versions, scale))
+    _print_table(check.generated(folder / "inputs", versions, runs, scale))
+    _print_table(check.growth(folder / "growth", versions[0], scale))
 
 
 def _print_table(rows: Iterator[Sequence[str]]) -> None:

@@ -8,13 +8,12 @@ from pathlib import Path
 from statistics import median
 
 from benchmarks import inputs
-from benchmarks.process import SPLAT_LS, Run, run, versions
+from benchmarks.process import Run, run
+from benchmarks.versions import Version, headings, in_pairs, ratio
 
 _CHECK = ("check", "--exit-zero", "--jobs", "1")
 _CHECKED = (0, 2)
 """The status is 2 if a repository has a file that doesn't parse."""
-_COSTS = ("Program", "CPU time", "Peak memory", "Function calls")
-_RUNS = 3
 # tflint skips the rest of a folder when it fails there, so beyond this share of folders its time says little.
 _MAX_FAILED_SHARE = 0.25
 _GROWTH = (
@@ -25,33 +24,34 @@ _GROWTH = (
 )
 
 
-def repositories(folders: Sequence[Path], other_version: Path | None) -> Iterator[Sequence[str]]:
-    yield "Repository", "Lines of `.tf`", *_COSTS
+def repositories(folders: Sequence[Path], versions: Sequence[Version], runs: int) -> Iterator[Sequence[str]]:
+    yield "Repository", "Lines of `.tf`", *headings(versions), "`tflint --recursive`", "Folders where tflint fails"
     for folder in folders:
         files = [path for path in folder.rglob("*.tf") if path.is_file()]
         lines = sum(path.read_bytes().count(b"\n") for path in files)
-        for costs in _costs(folder, other_version):
-            yield folder.resolve().name, f"{lines:,}", *costs
-        yield folder.resolve().name, f"{lines:,}", *_tflint_costs(folder, len({path.parent for path in files}))
+        modules = len({path.parent for path in files})
+        yield folder.resolve().name, f"{lines:,}", *_costs(folder, versions, runs), *_tflint_costs(folder, modules)
 
 
-def generated(folder: Path, scale: float, other_version: Path | None) -> Iterator[Sequence[str]]:
+def generated(folder: Path, versions: Sequence[Version], runs: int, scale: float) -> Iterator[Sequence[str]]:
     """Measures what environments and installed copies add to the same code."""
-    yield "Generated code", *_COSTS
+    roots: dict[str, Path] = {}
     lines = round(3000 * scale)
     for count in (0, 1, 6, 50):
         root = folder / f"environments-{count}"
         inputs.with_environments(root, lines, environments=count)
-        for costs in _costs(root, other_version):
-            yield f"{lines:,} lines, environments: {count}", *costs
+        roots[f"{lines:,} lines, environments: {count}"] = root
     for count in (1, max(round(100 * scale), 2)):
         root = folder / f"copies-{count}"
         inputs.with_installed_copies(root, copies=count)
-        for costs in _costs(root, other_version):
-            yield f"Installed copies of {inputs.MODULE_LINES:,} lines: {count}", *costs
+        roots[f"Installed copies of {inputs.MODULE_LINES:,} lines: {count}"] = root
+
+    yield "Generated code", *headings(versions), *(f"Function calls of {version.name}" for version in versions)
+    for label, root in roots.items():
+        yield label, *_costs(root, versions, runs), *(_function_calls(root, version) for version in versions)
 
 
-def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
+def growth(folder: Path, version: Version, scale: float) -> Iterator[Sequence[str]]:
     yield "Input", "Size", "A tenth of it", "All of it", "Ratio of times"
     for name, generate, full_size in _GROWTH:
         size = max(round(full_size * scale), 10)
@@ -59,39 +59,35 @@ def growth(folder: Path, scale: float) -> Iterator[Sequence[str]]:
         for part in (size // 10, size):
             root = folder / generate.__name__ / str(part)
             generate(root, part)
-            runs.append(run([*SPLAT_LS, "check", "--jobs", "1"], root, statuses=(1,)))  # Each input has findings.
+            runs.append(run([*version.command, "check", "--jobs", "1"], root, statuses=(1,)))  # Each has findings.
         tenth, whole = runs
-        yield name, f"{size:,}", _cost(tenth), _cost(whole), f"{whole.cpu_seconds / tenth.cpu_seconds:.1f}x"
+        yield name, f"{size:,}", _cost([tenth]), _cost([whole]), f"{whole.cpu_seconds / tenth.cpu_seconds:.1f}x"
 
 
-def _costs(folder: Path, other_version: Path | None) -> Iterator[Sequence[str]]:
-    """Yields the cells of each version. They take turns, so that a slow minute affects both."""
-    programs = versions(other_version)
-    runs: dict[str, list[Run]] = {name: [] for name in programs}
-    for _ in range(_RUNS):
-        for name, program in programs.items():
-            runs[name].append(run([*program, *_CHECK], folder, statuses=_CHECKED))
-    for name, program in programs.items():
-        seconds = median(check.cpu_seconds for check in runs[name])
-        megabytes = median(check.peak_megabytes for check in runs[name])
-        yield name, f"{seconds:.1f} s", f"{megabytes:.0f} MB", f"{_function_calls(program, folder) / 1e6:.1f} million"
+def _costs(folder: Path, versions: Sequence[Version], runs: int) -> Sequence[str]:
+    """Returns the cells under `headings`."""
+    results = in_pairs(versions, runs, lambda version: run([*version.command, *_CHECK], folder, statuses=_CHECKED))
+    seconds = [[check.cpu_seconds for check in checks] for checks in results]
+    return *map(_cost, results), *ratio(seconds)
 
 
-def _function_calls(program: Sequence[str], folder: Path) -> int:
+def _function_calls(folder: Path, version: Version) -> str:
     """Counts the function calls of `check`. Unlike times, they hardly differ from run to run."""
-    python = program[: program.index("-m")]
-    counted = run([*python, str(Path(__file__).with_name("count_calls.py")), *_CHECK], folder)
-    return int(counted.output.split()[-1])
+    counted = run([*version.python, str(Path(__file__).with_name("count_calls.py")), *_CHECK], folder)
+    calls = int(counted.stdout.split()[-1])
+    return f"{calls / 1e6:.1f} million"
 
 
 def _tflint_costs(folder: Path, modules: int) -> Sequence[str]:
     # The repository's own settings may need plugins that aren't installed.
     tflint = run(["tflint", "--recursive", f"--config={os.devnull}"], folder, statuses=(0, 1, 2))
-    failed = tflint.output.count("Failed to run in ")
+    failed = tflint.stderr.count("Failed to run in ")
     is_comparable = failed <= _MAX_FAILED_SHARE * modules
     time = f"{tflint.cpu_seconds:.1f} s" if is_comparable else "Not comparable"
-    return f"tflint, which fails in {failed} of {modules} folders", time, "", ""
+    return time, f"{failed} of {modules}"
 
 
-def _cost(check: Run) -> str:
-    return f"{check.cpu_seconds:.1f} s, {check.peak_megabytes:.0f} MB"
+def _cost(checks: Sequence[Run]) -> str:
+    seconds = median(check.cpu_seconds for check in checks)
+    megabytes = median(check.peak_megabytes for check in checks)
+    return f"{seconds:.1f} s, {megabytes:.0f} MB"

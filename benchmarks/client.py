@@ -4,21 +4,20 @@ from __future__ import annotations
 
 import json
 import subprocess
-from collections.abc import Sequence
 from pathlib import Path
 from queue import Queue
 from threading import Thread
 from time import perf_counter, sleep
 from typing import Any
 
-from benchmarks.process import SPLAT_LS
+from benchmarks.versions import Version
 
 
 class Client:
     """An editor with one file."""
 
-    def __init__(self, path: Path, root: Path, program: Sequence[str] = SPLAT_LS) -> None:
-        command = [*program, "serve"]
+    def __init__(self, path: Path, root: Path, version: Version) -> None:
+        command = [*version.command, "serve"]
         self._process = subprocess.Popen(command, cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._path = path
         self._root = root

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from statistics import median, quantiles
 from time import perf_counter, sleep
 
 from benchmarks.client import Client
+from benchmarks.versions import Version
 
 _REFERENCE = re.compile(r"[^#]*= .*?\b(var|local)\.\w+")
 _KEYSTROKES = 200
@@ -16,30 +17,20 @@ _COMMENTS = 10
 _IDLE_SECONDS = 60  # Long enough that one garbage collection hardly counts.
 
 
-def typing(files: Sequence[Path], scale: float) -> Iterator[Sequence[str]]:
-    """Types a letter at the end of a reference and deletes it again, in places throughout each file."""
+def typing(files: Iterable[Path], versions: Sequence[Version], scale: float) -> Iterator[Sequence[str]]:
     yield "File", "Lines", "Start to first findings", "Keystroke, median", "p95", "Peak memory"
     for path in files:
         lines = path.read_bytes().count(b"\n")
-        places = _references(path, count=round(_KEYSTROKES * scale / 2))
-        start = perf_counter()
-        with Client(path, root=path.parent) as client:
-            client.open()
-            startup = perf_counter() - start
-            times = []
-            for line, column in places:
-                times.append(client.edit(line, column, column, "x"))
-                times.append(client.edit(line, column, column + 1, ""))
-            memory = f"{client.peak_megabytes:.0f} MB"
-        p95 = quantiles(times, n=20)[-1]
-        yield _name(path), f"{lines:,}", f"{startup:.1f} s", _milliseconds(median(times)), _milliseconds(p95), memory
+        for version in versions:
+            label = _name(path) if version is versions[0] else f"The same with {version.name}"
+            yield label, f"{lines:,}", *_type_in(path, version, scale)
 
 
-def callers(path: Path, root: Path, scale: float) -> Iterator[Sequence[str]]:
+def callers(path: Path, root: Path, version: Version, scale: float) -> Iterator[Sequence[str]]:
     """Measures the background work for a file in a module that others in `root` call."""
     yield _name(path), "Measured"
     places = _references(path, count=max(round(_COMMENTS * scale), 1))
-    with Client(path, root) as client:
+    with Client(path, root, version) as client:
         client.open()
         start = perf_counter()
         client.wait_until_idle()
@@ -58,7 +49,7 @@ def callers(path: Path, root: Path, scale: float) -> Iterator[Sequence[str]]:
         yield "CPU use while idle", f"{(client.cpu_seconds - after_comments) / idle_seconds:.1%}"
         yield "Peak memory", f"{client.peak_megabytes:.0f} MB"
 
-    with Client(path, root) as client:
+    with Client(path, root, version) as client:
         client.open()
         end = perf_counter() + busy_seconds
         waits = []
@@ -67,6 +58,22 @@ def callers(path: Path, root: Path, scale: float) -> Iterator[Sequence[str]]:
             sleep(0.01)
         yield "Wait for a hover while callers are checked, median", _milliseconds(median(waits))
         yield "Longest wait", _milliseconds(max(waits))
+
+
+def _type_in(path: Path, version: Version, scale: float) -> Sequence[str]:
+    """Types a letter at the end of a reference and deletes it again, in places throughout a file."""
+    places = _references(path, count=round(_KEYSTROKES * scale / 2))
+    start = perf_counter()
+    with Client(path, path.parent, version) as client:
+        client.open()
+        startup = perf_counter() - start
+        times = []
+        for line, column in places:
+            times.append(client.edit(line, column, column, "x"))
+            times.append(client.edit(line, column, column + 1, ""))
+        memory = f"{client.peak_megabytes:.0f} MB"
+    p95 = quantiles(times, n=20)[-1]
+    return f"{startup:.1f} s", _milliseconds(median(times)), _milliseconds(p95), memory
 
 
 def _references(path: Path, count: int) -> list[tuple[int, int]]:

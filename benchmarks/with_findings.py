@@ -9,7 +9,7 @@ from statistics import median
 
 from benchmarks import inputs
 from benchmarks.client import Client
-from benchmarks.process import versions
+from benchmarks.versions import Version
 
 _REPEATS = 5
 _COUNT = "count = 2"
@@ -22,33 +22,31 @@ output "keyed_NN" { value = terraform_data.keyed_NN[*].id }
 """
 
 
-def waits(folder: Path, scale: float, other_version: Path | None) -> Iterator[Sequence[str]]:
+def waits(folder: Path, versions: Sequence[Version], scale: float) -> Iterator[Sequence[str]]:
     """Yields a table of medians, header first."""
-    programs = versions(other_version)
-    yield "With findings", *programs
+    yield "With findings", *(version.name for version in versions)
     for measure in (_keystroke, _changed_block, _hover):
         results = [
-            measure(folder / str(number) / measure.__name__, scale, program)
-            for number, program in enumerate(programs.values())
+            measure(folder / str(number) / measure.__name__, scale, version) for number, version in enumerate(versions)
         ]
         for label in results[0]:
             yield label, *(f"{median(result[label]) * 1000:.0f} ms" for result in results)
 
 
-def _keystroke(folder: Path, scale: float, program: Sequence[str]) -> dict[str, list[float]]:
+def _keystroke(folder: Path, scale: float, version: Version) -> dict[str, list[float]]:
     """Types a comment at the top of a large file."""
     lines = round(50_000 * scale)
     inputs.one_file(folder, lines)
     path = folder / "main.tf"
     failing = "".join(_FAILING.replace("NN", str(number)) for number in range(lines // 500))
     path.write_text(f"#\n{path.read_text('utf-8')}{failing}", "utf-8")
-    with Client(path, folder, program) as client:
+    with Client(path, folder, version) as client:
         client.open()
         times = [_cpu_seconds(client, partial(client.edit, 0, 1, 1, "x")) for _ in range(_REPEATS)]
     return {f"A keystroke in {lines:,} lines": times}
 
 
-def _changed_block(folder: Path, scale: float, program: Sequence[str]) -> dict[str, list[float]]:
+def _changed_block(folder: Path, scale: float, version: Version) -> dict[str, list[float]]:
     """Replaces the `count` of a block that many attributes read through locals, then moves the cursor on it."""
     readers = round(200 * scale)
     lines = [
@@ -58,7 +56,7 @@ def _changed_block(folder: Path, scale: float, program: Sequence[str]) -> dict[s
     ]
     changes = []
     moves = []
-    with Client(_write(folder, lines), folder, program) as client:
+    with Client(_write(folder, lines), folder, version) as client:
         client.open()
         for _ in range(_REPEATS):
             changes.append(_cpu_seconds(client, partial(client.edit, 1, 0, len(_COUNT), _FOR_EACH)))
@@ -67,7 +65,7 @@ def _changed_block(folder: Path, scale: float, program: Sequence[str]) -> dict[s
     return {f"`count` becomes `for_each`, with {readers} readers": changes, "Moving the cursor on that block": moves}
 
 
-def _hover(folder: Path, scale: float, program: Sequence[str]) -> dict[str, list[float]]:
+def _hover(folder: Path, scale: float, version: Version) -> dict[str, list[float]]:
     """Hovers over the only correct splat in a local, each time after an edit elsewhere."""
     mistakes = round(400 * scale)
     lines = [
@@ -78,7 +76,7 @@ def _hover(folder: Path, scale: float, program: Sequence[str]) -> dict[str, list
         'variable "hosts" { type = list(object({ name = string })) }',
     ]
     times = []
-    with Client(_write(folder, lines), folder, program) as client:
+    with Client(_write(folder, lines), folder, version) as client:
         client.open()
         for _ in range(_REPEATS):
             client.edit(0, 1, 1, "x")
