@@ -100,28 +100,31 @@ def failures_in_call(source: AttributeContext, evidence: Evidence, budget: int =
 
 
 def evaluate_in_steps(caller: Module, placed: PlacedAttribute) -> Iterator[None]:
-    """For the `source` of a call, caches the inferences that `failures_in_call` needs, and yields after each.
+    """For the `source` of a call, caches the results that `failures_in_call` needs, and yields after each.
 
     All at once, they can take a second, in which the server couldn't answer a request.
     """
     seen: set[Sources[Module]] = set()  # Thousands of paths can lead to one module.
 
-    def evaluate(source: AttributeContext) -> Iterator[None]:
+    def evaluate(source: AttributeContext, budget: int) -> Iterator[None]:
         child = source.child
         if child is None or source.called is None or child.sources in seen:
             return
         seen.add(child.sources)
-        for attribute in _reached_attributes(child, source.called, Evidence.CERTAIN):
-            if _is_source(attribute.placed):
-                yield from evaluate(attribute)
-                continue
-            if _may_fail(child, attribute.placed):
-                attribute.module.inference(attribute.placed)
-            yield
+        calls = _instances(source, budget)
+        inner_budget = budget // len(calls)
+        for call in calls:
+            for attribute in _reached_attributes(child, call.called_by(source.module), Evidence.CERTAIN):
+                if _is_source(attribute.placed):
+                    yield from evaluate(attribute, inner_budget)
+                    failures_in_call(attribute, Evidence.CERTAIN, inner_budget)
+                elif _may_fail(child, attribute.placed):
+                    attribute.module.inference(attribute.placed)
+                yield
 
     source = AttributeContext(caller.by_default, placed)
     if _is_source(placed) and source.is_surely_evaluated:
-        yield from evaluate(source)
+        yield from evaluate(source, _MAX_CALLS)
 
 
 def _instances(source: AttributeContext, budget: int) -> list[CallStep]:
