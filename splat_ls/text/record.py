@@ -47,8 +47,10 @@ else:
 
     class Record:
         def __init_subclass__(cls, **options: bool) -> None:
-            options.setdefault("frozen", True)
+            # A frozen dataclass takes much longer to create. mypy, and the tests with msgspec, find any assignment.
+            is_frozen = options.pop("frozen", True)
             options.pop("dict", None)  # Without slots, every class allows both.
             options.pop("weakref", None)
-            dataclass(cls, **options)
+            needs_hash = is_frozen and options.get("eq", True) and "__hash__" not in vars(cls)
+            dataclass(cls, unsafe_hash=needs_hash, **options)
             cls.__struct_fields__ = tuple(declared.name for declared in fields(cls))
