@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator
 from typing import Final
 
 import click
@@ -10,6 +11,7 @@ import click
 from splat_ls.cli.expression import Snippet
 from splat_ls.conversions.conversions import Refusal, convert_to_for, convert_to_legacy, convert_to_splat
 from splat_ls.fixes.layout import formatted
+from splat_ls.syntax.nodes import For
 
 _FORMS: Final = {"for": "a `for` expression", "splat": "a splat", "legacy": "a legacy splat"}
 _CONVERSIONS: Final = {"for": convert_to_for, "splat": convert_to_splat, "legacy": convert_to_legacy}
@@ -27,7 +29,8 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
         text = result
         snippet = Snippet(text, path)
     if text == given:
-        click.echo("\n".join(result) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
+        reasons = result or ([*_why_no_splat(snippet)] if form == "splat" else [])
+        click.echo("\n".join(reasons) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
         return 1
     for refusal in result:
         click.echo(refusal, err=True)
@@ -48,3 +51,18 @@ def _convert_next(snippet: Snippet, form: str) -> str | list[str]:
         elif result:
             return snippet.edited(result.edits)
     return refusals
+
+
+def _why_no_splat(snippet: Snippet) -> Iterator[str]:
+    """Yields a message for each `for`, given that none has the form of a splat."""
+    for context in snippet.contexts:
+        match context.node:
+            case For(braces=True):
+                reason = "A splat can't build a map"
+            case For(condition=condition) if condition:
+                reason = "A splat can't filter"
+            case For():
+                reason = "A splat can only read attributes and indexes of a list's elements"
+            case _:
+                continue
+        yield f"Can't convert `{context.one_line_of()}`. {reason}."

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from splat_ls.failures.error_site import ErrorSite
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import BlockReference, block_reference
+from splat_ls.syntax.nodes import Call, Traversal
 from splat_ls.value.failure import FailureKind
 
 
@@ -34,3 +37,21 @@ def missing_instance(site: ErrorSite) -> BlockReference | None:
         return None
     reference = block_reference(site.context)
     return reference if reference and reference.key is site.step else None
+
+
+def failing_null(site: ErrorSite) -> Context | None:
+    """Returns the expression that's null: the operand of a failure, or the `x` of `x.id`."""
+    if not site.failure.actual.is_null:
+        return None
+    if site.step is None:
+        return site.context
+    return site.context.inside(site.position[0].source) if site.is_at_first_step else None
+
+
+def unused_fallback(null: Context) -> Context | None:
+    """Returns the `{}` of `try(x.optional, {})` or `lookup(x, "optional", {})`, if a null comes from that call."""
+    null = through_locals(null)
+    match null.node:
+        case Call(name="try", arguments=(Traversal(), fallback)) | Call(name="lookup", arguments=(_, _, fallback)):
+            return None if null.value(fallback).is_null else null.inside(fallback)
+    return None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import Final
 
+from splat_ls.failures.absence import unused_fallback
 from splat_ls.failures.error_site import ErrorKind, ErrorSite
 from splat_ls.failures.map_keys import skipped_key
 from splat_ls.failures.phrases import as_clause, as_code, short_code
@@ -12,6 +13,7 @@ from splat_ls.failures.quoting import may_quote, place_in_type
 from splat_ls.failures.type_words import (
     a_kind,
     contrast,
+    first_other_type,
     innermost_difference,
     is_same_collection,
     missing_names,
@@ -38,6 +40,7 @@ from splat_ls.syntax.nodes import (
     Unary,
     Variable,
     has_splat,
+    is_scalar,
     key_name,
     unwrap,
 )
@@ -123,6 +126,14 @@ def describe_catch(site: ErrorSite) -> str | None:
     return "the fallback always wins" if is_certain else "the fallback hides this"
 
 
+def describe_unused_fallback(null: Context) -> str:
+    """Returns why a `try` or `lookup` gives null. It's empty if the null comes from elsewhere."""
+    fallback = unused_fallback(null)
+    if fallback is None:
+        return ""
+    return f"`{fallback.consuming_function}` returns null, not its fallback, because the attribute exists"
+
+
 def _describe_count(call: Call) -> str:
     """Returns the sentence for a call with too few or too many arguments."""
     known = signature(call.name)
@@ -175,6 +186,9 @@ def _describe_step(site: ErrorSite) -> str:
     is_one_of_several = site.name and failure.is_in_some_instances  # `each.value.size` with `b = {}`
     if failure.actual.length == 0 and (subject or not site.name) and not is_one_of_several:
         return f"{subject or 'Each element'} is empty"
+    if subject and failure.actual.is_map and isinstance(site.step, IndexStep) and not is_scalar(site.step.key):
+        key = short_code(site.context.one_line_of(site.step.key))
+        return f"{key} isn't a key of {subject}" if key else f"{subject} has no such key"
     if subject and not site.name and not short_code(step_code):
         return f"{subject} has no such {'key' if failure.actual.is_map else 'index'}"
     is_loop_variable = at == 0 and isinstance(node.source, Variable)
@@ -219,6 +233,8 @@ def _describe_mismatch(site: ErrorSite) -> str:
     if failure.demand is Demand.OTHER_RESULT:
         return _describe_results(site)
     expected, actual = contrast(failure.expected, failure.actual)
+    if failure.actual.resource_type and (context.is_in_string or failure.expected.kind is Kind.STRING):
+        return _describe_whole_resource(context, failure.actual.resource_type)
     if context.is_in_string:
         return f"Can't insert {actual} into a string"
     if is_assigned_block(context):
@@ -244,6 +260,12 @@ def _describe_mismatch(site: ErrorSite) -> str:
             return f"{subject} lacks {missing}"
         return _describe_misfit(_requirement(context), failure.expected, failure.actual)
     return _describe_contrast(_requirement(context), expected, actual)
+
+
+def _describe_whole_resource(context: Context, resource_type: str) -> str:
+    if context.is_in_string:
+        return f"Can't insert a whole `{resource_type}` into a string, so it needs an attribute"
+    return f"{_requirement(context)} a string, so this `{resource_type}` needs an attribute"
 
 
 def describe_tfvars_misfit(site: ErrorSite) -> str:
@@ -288,9 +310,12 @@ def _describe_results(site: ErrorSite) -> str:
             name = unshared.removeprefix("[*]").removeprefix(".")
             return f"Only one result has {as_code(name)}, so their types differ"
     expected, actual = contrast(failure.expected, failure.actual)
-    if actual == expected:
-        return "The results have different types"
-    return f"One result is {actual}, the other {expected}"
+    if actual != expected:
+        return f"One result is {actual}, the other {expected}"
+    for ordinal, result in zip(("first", "second"), results, strict=False):
+        if position := first_other_type(result.type.items or ()):  # `on ? ["a", {}] : []`
+            return f"In the {ordinal} result, element `[{position}]` has another type than those before it"
+    return "The results have different types"
 
 
 def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:

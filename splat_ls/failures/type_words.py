@@ -114,6 +114,16 @@ def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
     return None
 
 
+def first_other_type(types: Sequence[Type]) -> int | None:
+    """Returns the position of the first type that has none in common with those before it."""
+    common = types[0] if types else None
+    for position, type_ in enumerate(types):
+        common = common and unify([common, type_])
+        if common is None:
+            return position
+    return None
+
+
 def unshared_attribute(first: Type, second: Type) -> str | None:
     """Returns the path of an attribute that keeps two types from unifying, because only one of them has it."""
     if unify([first, second]) is not None:

@@ -1,19 +1,38 @@
-"""Fixes for code that fails with the defaults, because an instance is missing or a collection is null."""
+"""Fixes for code that fails in a plan or a call, because an instance is missing or a collection is null."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from splat_ls.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
+from splat_ls.failures.error_site import ErrorSite
 from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.semantic.context import Context
-from splat_ls.semantic.readers import direct_uses, parameter_for
+from splat_ls.semantic.readers import direct_uses, final_uses, parameter_for
 from splat_ls.semantic.references import BlockReference
 from splat_ls.semantic.splats import Splat, plain_splat
 from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Binary, Call, IndexStep, Traversal, Tuple, Unary
 from splat_ls.value.value import Tristate
+
+
+def absence_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+    """Yields the candidates for a value that a call leaves null, empty or without an instance."""
+    context = site.context
+    null = failing_null(site)
+    if reference := missing_instance(site):
+        yield from missing_instance_fixes(reference)
+    elif null and (fallback := unused_fallback(null)):
+        yield replace_node(null, f"coalesce({null.text}, {fallback.text})")
+    elif null and site.step is None and null.value().is_collection:
+        yield null_collection_fix(null)
+    elif site.step is None and is_switched_off(site):
+        yield from empty_splat_fixes(context)
+    elif site.step and all(use.guard.reach is Tristate.NO for use in final_uses(context)):
+        # Only blocks that are switched off read `role = var.role_arns[0]`. Otherwise, `try` would hide a mistake.
+        yield replace_node(context, f"try({context.text}, null)")
 
 
 def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:

@@ -3,7 +3,7 @@
     World         Finding at                  Names                      At most    Fixes
     any caller    the failure                                            error      as validated
     plan          the failure                 the file, or the default   warning    for a shape, only advice
-    call          the argument, with a note   the block, and the file    warning *  none
+    call          the argument, with a note   the block, and the file    warning *  the module's own, as text
 
 * It's an error if a splat has the wrong type for any input.
 """
@@ -39,6 +39,8 @@ class Reported(Record):
     """At a call, the failure in the called module."""
     called_code: str | None = None
     """If its cause has a finding in a called module, the rule that reports that."""
+    in_module: Violation | None = None
+    """At a call, the violation where the called module fails, with the values of the call."""
 
     @property
     def is_mistake(self) -> bool:
@@ -97,7 +99,7 @@ def at_argument(
     )
     severity = Severity.ERROR if is_wrong_splat_for_any_input(problem, argument) else Severity.WARNING
     called_code = in_module.code if in_module else None
-    return Reported(reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code)
+    return Reported(reported.rule, violation, severity, World.CALL, problem, called_code, in_module=inner)
 
 
 def _blame(problem: CallProblem, argument: AttributeContext) -> str:

@@ -8,7 +8,7 @@ from splat_ls.fixes.fix import Applicability, compatible
 from splat_ls.text.span import apply_edits
 from tests.rules.support import files_of, findings_of
 from tests.rules.test_snippets import DECLARATIONS, FOLDER, paragraphs
-from tests.support.terraform import failing_plans, write
+from tests.support.terraform import failing_plans, outputs, plan_errors, write
 
 INPUTS = {
     "on": "true",
@@ -84,3 +84,33 @@ def test_fixed_snippets_plan(tmp_path):
     failing = failing_plans(tmp_path, list(snippets))
     expected = {text for text in snippets.values() if any(part in text for part in FAIL_ANYWAY)}
     assert {snippets[name] for name in failing} == expected
+
+
+@pytest.mark.engine
+def test_a_list_as_a_command_plans_but_only_its_fix_applies(tmp_path):
+    text = """
+resource "terraform_data" "step" {
+  count = 3
+  input = "true"
+}
+resource "terraform_data" "this" {
+  count = 3
+  provisioner "local-exec" { command = terraform_data.step[*].input }
+}
+"""
+    (finding,) = findings(text)
+    write(tmp_path, {"broken/main.tf": text, "fixed/main.tf": apply_edits(text, finding.best_fix.edits)})
+    assert plan_errors(tmp_path / "broken") == []
+    with pytest.raises(AssertionError, match="string required"):
+        outputs(tmp_path / "broken")
+    assert outputs(tmp_path / "fixed") == {}
+
+
+@pytest.mark.engine
+def test_the_attribute_that_a_whole_resource_needs_plans(tmp_path):
+    text = 'output "name" { value = "subnet-${terraform_data.single}" }\n'
+    (finding,) = findings(text)
+    (fix,) = finding.menu
+    for name, code in (("broken", text), ("fixed", apply_edits(text, fix.edits))):
+        write(tmp_path / name, {"declarations.tf": with_inputs(), "main.tf": code})
+    assert list(failing_plans(tmp_path, ["broken", "fixed"])) == ["broken"]

@@ -42,6 +42,8 @@ def annotated(case):
         marked = text[finding.span.start : finding.span.end].partition("\n")[0]
         lines[line] += "\n" + "#>".ljust(len(before)) + "^" * len(marked)
         lines[line] += f" {finding.severity.value} {finding.code}: {finding.message}"
+        if finding.help_in_module:
+            lines[line] += f"\n#> {finding.help_in_module}"
         for fix in finding.menu:
             lines[line] += f"\n#> {fix.applicability.name.lower()}: {fix.title}"
     return "\n".join(lines)

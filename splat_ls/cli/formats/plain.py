@@ -35,6 +35,8 @@ def full(reports: Sequence[Report]) -> Iterator[str]:
             yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
         for note in report.notes:
             yield f"{gutter} = note: {note.words} at {note.region}"
+            if finding.help_in_module and note is report.notes[0]:
+                yield f"{gutter} = {style('help', fg='green')}: {visible(finding.help_in_module)}"
         yield ""
 
 

@@ -20,7 +20,7 @@ def judged(fix: Fix, trial: Trial) -> Fix:
     if changes_keys:
         # In a `count`, a remark that tells two readings apart says more.
         remark = fix.remark if repetition_of(before.placed) is Repetition.COUNT else ""
-        fix = replace(fix, remark="changes the keys" if before.is_for_each else remark or "may change the keys")
+        fix = replace(fix, remark="changes the keys" if before.is_for_each else remark or "may change instance keys")
     if not fix.applicability.is_automatic:
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after) or breaks_default_plan(before, after):

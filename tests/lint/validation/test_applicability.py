@@ -64,11 +64,11 @@ def test_code_that_fails_is_fixed(value, replacement):
 @pytest.mark.parametrize(
     ("block", "for_each", "remark"),
     [
-        ("", '{ for o in var.hosts : try(o.nmae, "a") => o }', "may change the keys"),
+        ("", '{ for o in var.hosts : try(o.nmae, "a") => o }', "may change instance keys"),
         (
             'locals { a = [for o in var.hosts : { n = try(o.nmae, "a") }] }',
             "toset(local.a[*].n)",
-            "may change the keys",
+            "may change instance keys",
         ),
         ("", '{ for i, o in var.hosts : i => try(o.nmae, "a") }', ""),
         ("", '{ a = try(var.hosts[0].nmae, "a") }', ""),

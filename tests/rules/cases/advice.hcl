@@ -107,7 +107,7 @@ resource "aws_instance" "this" { vpc_security_group_ids = [terraform_data.three.
 ### Only the author can drop a key that names an instance
 locals { a = terraform_data.single["eu"].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index
-#> update: Use `terraform_data.single.id`
+#> guess: Use `terraform_data.single.id` (drops the key)
 
 locals { a = terraform_data.single[1].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.single` is a single resource, so it takes no index

@@ -622,9 +622,9 @@ locals { a = try(var.host.nmae, "") == "" ? 1 : 2 }
 
 resource "terraform_data" "this" { for_each = toset(try(var.sites[*].name, [])) }
 #>                                                      ^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
-#> update: Use `values(var.sites)[*].name` (may change the keys)
-#> update: Use `[for o in var.sites : o.name]` (may change the keys)
-#> update: Use `{ for k, o in var.sites : k => o.name }` (may change the keys)
+#> update: Use `values(var.sites)[*].name` (may change instance keys)
+#> update: Use `[for o in var.sites : o.name]` (may change instance keys)
+#> update: Use `{ for k, o in var.sites : k => o.name }` (may change instance keys)
 
 locals { a = "%{ if try(var.host.nmae, "") == "" }a%{ endif }" }
 #>                      ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)
@@ -647,7 +647,7 @@ module "child" {
   source = "./child"
   names  = [var.hosts[*].name]
 #>         ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> manual: Use `var.hosts[*].name` (may change the keys)
+#> manual: Use `var.hosts[*].name` (may change instance keys)
 }
 #- child/main.tf
 variable "names" {}
@@ -729,7 +729,7 @@ locals { a = [for size in [length(terraform_data.site[*])] : size == 1 ? "one" :
 ### Another mistake in the attribute may never be reached
 locals { settings = { keys = [terraform_data.three[*].id], names = [for host in var.hosts : host.nmae] } }
 #>                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `terraform_data.three[*].id` (may change the keys)
+#> update: Use `terraform_data.three[*].id` (may change instance keys)
 #>                                                                                          ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
 #> unsafe: Use `host.name`
 resource "terraform_data" "this" { count = length(local.settings.keys) }
@@ -797,7 +797,7 @@ resource "aws_instance" "web" { security_groups = ["${terraform_data.off[*].id}"
 resource "terraform_data" "this" {
   for_each = var.on ? toset([for name in var.names : name if !contains([var.hosts[*].name], name)]) : []
 #>                                                                     ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `var.hosts[*].name` (may change the keys)
+#> update: Use `var.hosts[*].name` (may change instance keys)
 }
 
 ### A local that fails gives no instances
@@ -820,7 +820,7 @@ locals {
   nics   = [for host in var.hosts : host.nics]
   chosen = [for nic in local.nics : nic if var.off ? nic.ip != "" : true]
 #>                                                   ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
-#> update: Use `flatten([for host in var.hosts : host.nics])` in `local.nics` (may change the keys)
-#> manual: Use `flatten(local.nics)` instead of `local.nics` (may change the keys)
+#> update: Use `flatten([for host in var.hosts : host.nics])` in `local.nics` (may change instance keys)
+#> manual: Use `flatten(local.nics)` instead of `local.nics` (may change instance keys)
 }
 resource "terraform_data" "this" { count = length(local.chosen) }

@@ -3,6 +3,7 @@ module "child" {
   source = "./child"
   ids    = terraform_data.off[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+#> There, use `try(terraform_data.this[0].id, null)`
 }
 #- child/main.tf
 variable "ids" { type = list(string) }
@@ -37,6 +38,7 @@ module "child" {
   source = "./child"
   n      = 0
 #>         ^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+#> There, use `one(terraform_data.this[*].id)`
 }
 #- child/main.tf
 variable "n" { default = 1 }
@@ -99,6 +101,7 @@ module "child" {
   source = "./child"
   ids    = terraform_data.one[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+#> There, use `one(terraform_data.this[*].id)`
 }
 #- child/main.tf
 variable "ids" { type = list(string) }
@@ -118,6 +121,7 @@ module "child" {
   source = "./child"
   id     = ["a"]
 #>         ^^^^^ warning type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 variable "id" {}
@@ -127,6 +131,7 @@ module "child" {
   source = "./child"
   pool   = { ids = terraform_data.three[*].id, label = "" }
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: `pool["label"]` makes the module's `output.id` fail: `terraform_data.this` is empty
+#> There, use `one(terraform_data.this[*].id)`
 }
 #- child/main.tf
 variable "pool" {}
@@ -221,6 +226,7 @@ module "child" {
   source = "./child"
   names  = ["a"]
 #>         ^^^^^ warning map-splat: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it's a map, not a list
+#> There, use `values(terraform_data.this)[*].id`
 #>         ^^^^^ warning wrong-instance-key: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it needs a key
 }
 #- child/main.tf
@@ -230,6 +236,7 @@ output "ids" { value = [terraform_data.this[*].id, terraform_data.this.id] }
 
 module "child" { source = "./child" }
 #>                        ^^^^^^^^^ warning fails-by-default: Without `names`, the module's `output.count` fails: `var.names` is null
+#> There, use `coalesce(var.names, [])`
 #- child/main.tf
 variable "names" {
   type    = list(string)
@@ -243,6 +250,7 @@ module "child" {
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 terraform { required_version = ">= 1.5" }
@@ -253,6 +261,7 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
+#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 variable "id" { default = [] }
@@ -417,6 +426,7 @@ module "child" {
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: can't insert a list into a string
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: can't insert a list into a string
+#> There, use `join(", ", var.id)`
 }
 #- child/main.tf
 variable "id" {}
@@ -455,6 +465,7 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `terraform_data.this` fail: can't insert a list into a string
+#> There, use `join(", ", self.input)`
 }
 #- child/main.tf
 variable "id" {}
@@ -480,6 +491,7 @@ check "id" {
 module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
+#> There, use `[for o in var.ids : upper(o)]`
   ids    = terraform_data.three[*].id
 }
 #- child/main.tf
@@ -580,6 +592,7 @@ module "child" {
   source = "./child"
   ids    = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.name` fail: `upper` takes a string, not a list
+#> There, use `[for o in var.ids : upper(o)]`
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `output.last` fail: `var.ids` has no `[3]`
 }
 #- child/main.tf
@@ -592,6 +605,7 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `module.inner.output.both` fail: `upper` takes a string, not a list
+#> There, use `[for o in var.id : upper(o)]`
   ids    = []
 }
 #- child/main.tf
@@ -708,6 +722,7 @@ output "size" { value = var.on ? 1 : 0 }
 module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
+#> There, use `[for o in var.id : upper(o)]`
   id     = terraform_data.three[*].id
 }
 #- child/main.tf

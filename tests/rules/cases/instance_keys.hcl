@@ -60,7 +60,7 @@ resource "aws_instance" "this" {
 resource "aws_instance" "this" {
   count = length(var.hosts.*.nics[0])
 #>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> manual: Use `var.hosts[0].nics` (may change the keys)
+#> manual: Use `var.hosts[0].nics` (may change instance keys)
 #> alternative: Use `var.hosts[*].nics[0]` (for each element)
   ami   = var.hosts.name
 #>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
@@ -570,7 +570,7 @@ locals { a = terraform_data.site.input.id }
 
 ### A key that a loop computes
 locals { a = [for name in ["a", "uk"] : terraform_data.sorted[name].id] }
-#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no `[name]`
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `name` isn't a key of `terraform_data.sorted`
 
 locals { a = [for position in [0, 3] : terraform_data.three[position].id] }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[position]`

@@ -23,7 +23,7 @@ resource "terraform_data" "port" { for_each = { http = 80 } }
 resource "terraform_data" "this" {
   for_each = toset(["http", "tls"])
   input    = terraform_data.port[each.key].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: In some instances, `terraform_data.port` has no `[each.key]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: In some instances, `each.key` isn't a key of `terraform_data.port`
 }
 
 resource "aws_security_group" "this" {

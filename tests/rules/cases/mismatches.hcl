@@ -50,7 +50,7 @@ resource "aws_instance" "this" { security_groups = (var.label) }
 
 ### An object where one of its members belongs
 resource "aws_instance" "this" { subnet_id = terraform_data.single }
-#>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+#>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, so this `terraform_data` needs an attribute
 #> manual: Use `terraform_data.single.id`
 
 locals { subnet = { id = "a" } }
@@ -66,10 +66,12 @@ resource "aws_instance" "this" {
 }
 
 resource "aws_instance" "this" { subnet_id = upper(terraform_data.single) }
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not an object
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, so this `terraform_data` needs an attribute
+#> guess: Use `terraform_data.single.id`
 
 resource "aws_instance" "this" { subnet_id = sensitive(terraform_data.single) }
-#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not an object
+#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, so this `terraform_data` needs an attribute
+#> guess: Use `sensitive(terraform_data.single).id`
 
 ### A list where one value belongs
 locals { a = upper(var.null_object[*].name) }
@@ -468,3 +470,59 @@ resource "aws_instance" "this" {
 #> manual: Use `ebs_block_device.value`
   }
 }
+
+### A whole resource where a string belongs
+resource "aws_iam_role" "app" {}
+resource "aws_iam_role_policy_attachment" "this" { role = aws_iam_role.app }
+#>                                                        ^^^^^^^^^^^^^^^^ error type-mismatch: `role` takes a string, so this `aws_iam_role` needs an attribute
+#> guess: Use `aws_iam_role.app.id`
+#> guess: Use `aws_iam_role.app.arn`
+#> guess: Use `aws_iam_role.app.name`
+
+data "aws_iam_policy_document" "app" {}
+resource "aws_iam_policy" "this" { policy = data.aws_iam_policy_document.app }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `policy` takes a string, so this `data.aws_iam_policy_document` needs an attribute
+#> guess: Use `data.aws_iam_policy_document.app.id`
+#> guess: Use `data.aws_iam_policy_document.app.json`
+
+locals { a = "subnet-${terraform_data.single}" }
+#>                     ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: Can't insert a whole `terraform_data` into a string, so it needs an attribute
+#> guess: Use `terraform_data.single.id`
+
+resource "other_thing" "app" {}
+locals { a = upper(other_thing.app) }
+#>                 ^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, so this `other_thing` needs an attribute
+
+### A provisioner's `command` and a connection's `host` take a string
+resource "terraform_data" "this" {
+  count = 3
+  connection { host = terraform_data.three[*].id }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `host` takes a string, not a list
+#> unsafe: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+  provisioner "local-exec" { command = terraform_data.three[*].id }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `command` takes a string, not a list
+#> unsafe: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+
+resource "terraform_data" "this" {
+  connection { host = terraform_data.single.id }
+  provisioner "remote-exec" { inline = terraform_data.three[*].id }
+}
+
+### `[]` is no repair if a conditional around it has a map
+locals { a = var.on ? var.tags : var.size > 1 ? (var.off ? var.names : {}) : (var.off ? var.names : {}) }
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: One result is a list, the other an object
+#>                                                                            ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: One result is a list, the other an object
+
+locals { a = var.on ? var.names : (var.off ? var.names : {}) }
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: One result is a list, the other an object
+#> manual: Use `var.off ? var.names : []`
+
+### The elements of one result differ from each other
+locals { a = var.on ? [["load", "mean", { unit = "s" }], ["peak", { unit = "s" }]] : [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the first result, element `[1]` has another type than those before it
+
+locals { a = var.on ? [] : ["a", 1, { unit = "s" }] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the second result, element `[2]` has another type than those before it

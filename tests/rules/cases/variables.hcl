@@ -26,6 +26,7 @@ module "child" {
   source = "./child"
   v      = [{ name = "ping" }]
 #>         ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's validation of `var.v` fail: `rule.ports` is null
+#> There, use `coalesce(rule.ports, [])`
 }
 #- child/main.tf
 variable "v" {

@@ -1,0 +1,115 @@
+"""A finding at a call shows how to repair the called module, but nothing applies that."""
+
+import re
+
+import pytest
+
+from tests.server.editor import Editor
+from tests.support.terraform import failing_plans, write
+
+SWITCH = 'variable "on" { default = true }\nresource "terraform_data" "a" { count = var.on ? 1 : 0 }\n'
+ARNS = SWITCH + 'variable "arns" { default = [] }\n'
+SETTINGS = 'variable "v" { type = object({ tags = optional(map(string)), ids = optional(list(string)) }) }\n'
+NO_FALLBACK = "`%s` returns null, not its fallback, because the attribute exists"
+
+# The module, with `@` for the code that fails; the argument; that code; the reason; the repair.
+REPAIRS = [
+    (
+        SWITCH + "output o { value = @ }",
+        "on = false",
+        "terraform_data.a[0].id",
+        "is empty",
+        "one(terraform_data.a[*].id)",
+    ),
+    (
+        SWITCH + "output o { value = @ }",
+        "on = false",
+        "element(terraform_data.a[*].id, 0)",
+        "is empty",
+        "one(terraform_data.a[*].id)",
+    ),
+    (
+        ARNS + 'locals { arn = @ }\nresource "terraform_data" "b" {\n  count = var.on ? 1 : 0\n  input = local.arn\n}',
+        "on = false",
+        "var.arns[0]",
+        "`var.arns` is empty",
+        "try(var.arns[0], null)",
+    ),
+    (
+        SETTINGS + "output o { value = keys(@) }",
+        "v = {}",
+        "try(var.v.tags, {})",
+        NO_FALLBACK % "try",
+        "coalesce(try(var.v.tags, {}), {})",
+    ),
+    (
+        SETTINGS + 'locals { ids = lookup(var.v, "ids", []) }\noutput o { value = length(@) }',
+        "v = {}",
+        "local.ids",
+        NO_FALLBACK % "lookup",
+        "coalesce(local.ids, [])",
+    ),
+    (SETTINGS + "output o { value = length(@) }", "v = {}", "var.v.ids", "is null", "coalesce(var.v.ids, [])"),
+    (
+        'variable "v" {}\noutput o { value = @ }',
+        'v = { a = { id = "a" } }',
+        "var.v[*].id",
+        "not a list",
+        "values(var.v)[*].id",
+    ),
+]
+
+
+def files(module, argument, code):
+    return {"main.tf": f'module "m" {{\n  source = "./m"\n  {argument}\n}}\n', "m/main.tf": module.replace("@", code)}
+
+
+@pytest.mark.parametrize(("module", "argument", "code", "reason", "repair"), REPAIRS)
+def test_the_repair_follows_the_note(splat_ls, module, argument, code, reason, repair):
+    written = files(module, argument, code)
+    splat_ls.write(written)
+    out = splat_ls("check main.tf").out
+    assert out.partition("\n")[0].endswith(reason)
+    assert re.search(rf"= note: The module fails at m/main.tf:.*\n += help: There, use `{re.escape(repair)}`\n", out)
+    splat_ls("fix --unsafe main.tf")
+    assert {name: splat_ls.read(name) for name in written} == written
+
+
+@pytest.mark.engine
+def test_each_repair_makes_the_plan_work(tmp_path):
+    for number, (module, argument, code, _, repair) in enumerate(REPAIRS):
+        write(tmp_path / f"before-{number}", files(module, argument, code))
+        write(tmp_path / f"after-{number}", files(module, argument, repair))
+    names = sorted(folder.name for folder in tmp_path.iterdir())
+    assert set(failing_plans(tmp_path, names)) == {name for name in names if name.startswith("before")}
+
+
+@pytest.mark.parametrize("code", ["var.arns[0]", "element(var.arns, 0)"])
+def test_a_try_that_only_hides_the_failure_is_not_suggested(splat_ls, code):
+    splat_ls.write(files(ARNS + 'resource "terraform_data" "b" { input = @ }', "arns = []", code))
+    ran = splat_ls("check main.tf")
+    assert ran.status == 1
+    assert "help:" not in ran.out
+
+
+def test_a_key_from_tfvars_is_no_correction(splat_ls):
+    splat_ls.write(files('variable "v" {}\noutput o { value = @ }', "v = var.v", "var.v.secret"))
+    splat_ls.write({"variables.tf": 'variable "v" {}', "terraform.tfvars": "v = { secrets = 1 }"})
+    ran = splat_ls("check")
+    assert ran.status == 1
+    assert "secrets" not in ran.out
+
+
+@pytest.mark.parametrize("shows_notes", [True, False])
+def test_an_editor_shows_it_too(tmp_path, shows_notes):
+    module, argument, code, _, repair = REPAIRS[0]
+    written = files(module, argument, code)
+    write(tmp_path, written)
+    editor = Editor(tmp_path, text_document={"publishDiagnostics": {"relatedInformation": shows_notes}})
+    file = editor.open("main.tf", written["main.tf"])
+    (finding,) = file.findings
+    texts = [finding["message"], *(note["message"] for note in finding.get("relatedInformation", []))]
+    assert texts[-1].endswith(f"There, use `{repair}`")
+    assert [action["title"] for action in file.actions(file.text.index("false"))] == [
+        "Ignore `fails-by-default` on this line"
+    ]
