@@ -77,16 +77,20 @@ def _findings(value: AttributeContext, settings: Settings, rules: Sequence[Rule]
         if settings.rules.get(rule.code) is Severity.OFF:
             continue
         for violation in rule.check_tfvars(value):
+            fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
+            place = place_in_type(violation.context)
+            if fixes:
+                place += f".{fixes[0].replacement}"  # A baseline entry for an unused key mustn't accept a new typo.
             finding = Finding(
                 rule.code,
                 settings.rules.get(rule.code) or violation.severity or rule.severity,
                 violation.span or _short_span(violation.context),
                 Message(violation.message),
-                fixes=tuple(fix for fix in violation.fixes if isinstance(fix, Fix)),
+                fixes=fixes,
                 origin=value.child_variable,
                 anchor=value.placed.start,
                 cause=violation.cause,
-                place_in_type=place_in_type(violation.context),
+                place_in_type=place,
             )
             findings.append(finding)
     return sorted(findings, key=lambda finding: finding.span)

@@ -122,7 +122,7 @@ variable "queues" {
                 continue  # That's a `type-mismatch`, and all of its keys may just be one level too deep.
             for item, _, meant in _ignored_keys(literal, type_):
                 message = f"{as_code(place_in_type(literal))} has no such attribute, so it's ignored"
-                yield _at_key(literal, type_, item, message, meant)
+                yield replace(_at_key(literal, type_, item, message, meant), subject=literal)
 
 
 def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant: str | None) -> Violation:

@@ -149,6 +149,13 @@ def test_an_old_baseline_entry_at_the_type_accepts_all_misfits(splat_ls):
     assert underlined(splat_ls, "--baseline b.json") == [("encryptd", DROPPED)]
 
 
+def test_an_accepted_key_does_not_stand_in_for_a_new_typo(splat_ls):
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": "queues = { mail = { size = 1, owner = 1 } }"})
+    splat_ls("check --baseline b.json")
+    splat_ls.write({"prod.tfvars": "queues = { mail = { size = 1, encryptd = true, owner = 1 } }"})
+    assert underlined(splat_ls, "--baseline b.json") == [("encryptd", DROPPED)]
+
+
 def test_a_baseline_follows_the_file(splat_ls):
     def stored(options):
         splat_ls(f"check {options} --baseline b.json --update-baseline")
