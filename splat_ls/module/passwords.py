@@ -14,10 +14,10 @@ from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_v
 
 _SECRET_NAME: Final = re.compile(
     r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private|account)[-_]?key|connection[-_]?string"
-    r"|(^|[-_.])(pass|pwd)$"  # `db_pass`, but not `bypass` or `pass_through`
+    r"|((^|[-_.])pass|(?-i:[a-z]Pass)|pwd)$"  # `db_pass` and `dbPass`, but not `bypass` or `pass_through`
 )
-_SECRET_URL: Final = re.compile(r"(?i)://([^/\s:]*:\S+@|\S*[?&;](password|pwd)=)")
-"""Matches `postgres://app:hunter2@db` and `jdbc:mysql://db/shop?password=hunter2`."""
+_SECRET_TEXT: Final = re.compile(r"(?i)://[^/\s:]*:\S+@|[?&;] ?(password|pwd)=")
+"""Matches `postgres://app:hunter2@db`, `jdbc:mysql://db/shop?password=hunter2` and `Server=db;Password=hunter2`."""
 
 
 def is_secret_name(name: str) -> bool:
@@ -35,10 +35,10 @@ def has_password(module: Resolver, variable: str) -> bool:
 
 
 def without_passwords(value: Value, name: str) -> Value:
-    """Makes URLs with a password unknown, and all under a name like `password`. Without any, it's the same object."""
+    """Makes text with a password unknown, and all under a name like `password`. Without any, it's the same object."""
     if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
         return value
-    if _SECRET_NAME.search(name) or (isinstance(value.data, str) and _SECRET_URL.search(value.data)):
+    if is_secret_name(name) or (isinstance(value.data, str) and _SECRET_TEXT.search(value.data)):
         # The keys of a map may be secrets too, and they're a part of its type.
         return replace(value, data=UNKNOWN) if value.is_primitive else unknown_value(null=Nullness.NEVER)
     names = value.names or [""] * len(value.members)
