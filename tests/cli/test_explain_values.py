@@ -41,7 +41,7 @@ def test_a_splat_shows_the_arguments_as_written(splat_ls):
     main = MODULE + 'resource "a" "b" {\n  count = var.size\n  name = "web-${count.index}"\n}\n'
     splat_ls.write({"main.tf": main, "terraform.tfvars": "size = 2"})
     assert splat_ls("explain a.b[*].name").out.splitlines()[-3:] == [
-        "As written, with terraform.tfvars:",
+        "As written in each instance, with terraform.tfvars:",
         '          [0] = "web-0"',
         '          [1] = "web-1"',
     ]

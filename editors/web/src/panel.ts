@@ -13,7 +13,7 @@ const SHOWN_FINDINGS = 100;
 
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
-const RESULT = /^(?<label>Type|Type by default|Value|By default|As written|As written, by default):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
+const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();

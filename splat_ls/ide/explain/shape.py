@@ -146,7 +146,9 @@ def _as_written(plans: Plans) -> Planned | None:
     if not any(view(value) for value in written.values if not value.is_null):
         return None  # With `ipv6_cidr_block = null`, the provider decides.
     table = written.table(view)
-    label = "As written" if table.label == "Value" else f"As written, {as_clause(table.label)}"
+    label = "As written in each instance"  # Equal values are shown once, and `["sg-1"]` isn't the splat's value.
+    if table.label != "Value":
+        label += f", {as_clause(table.label)}"
     return replace(table, label=label, is_written=True)
 
 
