@@ -59,15 +59,16 @@ def findings(value, off=()):
 )
 def test_note(value, note):
     (finding,) = findings(value)
-    assert (finding.origin and finding.note) == note
+    assert next((words for words, _ in finding.notes), None) == note
 
 
 def test_note_points_to_the_splat_in_a_called_module():
     child = 'variable "a" {}\nlocals { ids = tolist(var.a[*].id) }\noutput "ids" { value = local.ids }\n'
     files = {"main.tf": 'module "m" { source = "./m" }\nlocals { a = upper(module.m.ids) }\n', "m/main.tf": child}
     ((_, finding),) = findings_of(files)
-    path, span = locate(module_of(files), finding.origin)
-    assert (finding.note, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")
+    ((words, origin),) = finding.notes
+    path, span = locate(module_of(files), origin)
+    assert (words, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")
 
 
 @pytest.mark.parametrize(("value", "is_unfinished"), [("var.hosts[*].na", True), ("var.hosts[*].nmae", False)])

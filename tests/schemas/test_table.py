@@ -10,9 +10,10 @@ from splat_ls.evaluate.evaluate import evaluate
 from splat_ls.module.resolve import look_up
 from splat_ls.schemas.table import argument_type, resource_schema
 from splat_ls.syntax.parser import parse_expression
+from splat_ls.value.outline import single_line
 from splat_ls.value.scope import Scope
-from splat_ls.value.shown import shown_type
-from splat_ls.value.value import Tristate, Value
+from splat_ls.value.shown import type_outline
+from splat_ls.value.value import Tristate, Value, unknown_value
 from tests.module.support import module_of
 
 MODULE = """
@@ -25,6 +26,10 @@ resource "unheardof_thing" "x" {}
 resource "random_shuffle" "az" { input = ["a", "b"] }
 data "aws_subnets" "all" {}
 """
+
+
+def shown_type(type_):
+    return single_line(type_outline(unknown_value(type_)), 200)
 
 
 def value_of(expression: str, module: str = MODULE) -> Value:
@@ -55,7 +60,7 @@ def value_of(expression: str, module: str = MODULE) -> Value:
 def test_types(expression: str, wanted: str) -> None:
     found = value_of(expression)
     assert found.error is None
-    assert shown_type(found.type, 200) == wanted
+    assert shown_type(found.type) == wanted
 
 
 @pytest.mark.parametrize(
@@ -89,7 +94,7 @@ def test_what_is_only_known_after_apply(expression: str, computed: bool) -> None
 )
 def test_required_providers(required: str, applies: bool) -> None:
     module = f"{MODULE}\nterraform {{\n  required_providers {{\n    {required}\n  }}\n}}\n"
-    assert shown_type(value_of("aws_instance.web[0].private_ip", module).type, 200) == ("string" if applies else "any")
+    assert shown_type(value_of("aws_instance.web[0].private_ip", module).type) == ("string" if applies else "any")
 
 
 @pytest.mark.parametrize(
@@ -106,7 +111,7 @@ def test_required_providers(required: str, applies: bool) -> None:
 )
 def test_arguments(path: list[str], wanted: str) -> None:
     found = argument_type(resource_schema("resource", "aws_instance", major=6), path)
-    assert shown_type(found, 200) == wanted
+    assert shown_type(found) == wanted
 
 
 @pytest.mark.parametrize(

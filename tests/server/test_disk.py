@@ -89,7 +89,7 @@ def test_the_setting_var_files_applies_at_once_and_to_unsaved_text(tmp_path):
     write(tmp_path, {"env/prod.tfvars": "on = false\n"})
     editor = Editor(tmp_path, settings={"var-files": []})
     file = editor.open("main.tf", SWITCH)
-    assert file.codes == []
+    assert file.codes == ["fails-when-off"]
     editor.tell("workspace/didChangeConfiguration", {"settings": {"splat-ls": {"var-files": ["env/prod.tfvars"]}}})
     assert file.codes == ["fails-by-default"]
     editor.open("env/prod.tfvars", "on = false\n", "terraform-vars").replace("false", "true")

@@ -99,7 +99,7 @@ output "ids" {
 resource "terraform_data" "single" {}
 resource "terraform_data" "group" { for_each = toset(["admin", "web"]) }
 locals {
-  first  = terraform_data.single["one"].id # advised terraform_data.single.id
+  first  = terraform_data.single["one"].id # reported
   groups = join(",", [terraform_data.group.id]) # advised join(",", values(terraform_data.group)[*].id)
 }
 
