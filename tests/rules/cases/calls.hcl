@@ -746,3 +746,15 @@ module "child" {
 variable "plain" { default = true }
 variable "ids" {}
 output "id" { value = var.plain ? "" : upper(var.ids) }
+
+### An ID that two blocks take for their keys is one finding
+module "child" {
+  source = "./child"
+  ids    = [terraform_data.single.id]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: This makes the module's `terraform_data.a` fail: `for_each` keys must be known before apply
+#> There, use `{ for i, o in var.ids : i => o }`
+}
+#- child/main.tf
+variable "ids" {}
+resource "terraform_data" "a" { for_each = toset(var.ids) }
+resource "terraform_data" "b" { for_each = { for id in var.ids : id => id } }
