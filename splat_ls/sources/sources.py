@@ -62,6 +62,13 @@ class Sources(Generic[M_co]):
         loaded = {path: tree for path, tree in self.index.trees.items() if holds_values(tree)}
         return loaded | {file.path: file.tree for file in self.environments.checked_files}
 
+    @cached_property
+    def variable_files(self) -> Mapping[str, Tree]:
+        """The files that declare variables, or set them for every plan, by path."""
+        variables = [address for address in self.index.addresses if address.startswith("var.")]
+        declaring = {written.path for address in variables for written in self.index.written(address)}
+        return {path: tree for path, tree in self.index.trees.items() if path in declaring or holds_values(tree)}
+
     def is_in_tfvars(self, address: str) -> bool:
         """Returns whether any plan gets a value for an address such as `tfvars.zones`."""
         return self.index.declaration(address) is not None or self.environments.sets(address)
