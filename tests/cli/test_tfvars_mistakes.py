@@ -65,7 +65,9 @@ def test_the_engine_refuses_a_misfit_but_not_a_dropped_key(splat_ls, tfvars, pla
     assert (plan.returncode == 0) == plans
 
 
-@pytest.mark.parametrize("size", ['"8"', '""', '"<fill in>"', '"$${SIZE}"', '"__SIZE__"', '"your-size"', "null"])
+@pytest.mark.parametrize(
+    "size", ['"8"', '""', '"<fill in>"', '"$${SIZE}"', '"__SIZE__"', '"your-size"', '"REPLACE_IT"', "null"]
+)
 def test_text_that_converts_or_is_a_placeholder(splat_ls, size):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": f"queues = {{ mail = {{ size = {size} }} }}"})
     assert findings(splat_ls) == []
