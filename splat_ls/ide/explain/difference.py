@@ -66,7 +66,14 @@ def _varying_keys(group: Group, rows: Sequence[Group]) -> list[str | int]:
     """Returns the positions at which the rows differ, or the names, starting with those that say most in least room."""
     texts = {key: {f"{key} = {row.contents.get(key)}" for row in rows} for key in group.contents}
     varying = [key for key in texts if len(texts[key]) > 1] or list(texts)
-    return sorted(varying, key=lambda key: key if isinstance(key, int) else max(map(len, texts[key])) / len(texts[key]))
+
+    def rank(key: str | int) -> float:
+        if isinstance(key, int):
+            return key
+        width = max(map(len, texts[key]))
+        return width / len(texts[key])  # `size = 5` tells as many rows apart as a long `description`.
+
+    return sorted(varying, key=rank)
 
 
 def _only(group: Group, kept: Mapping[str | int, str]) -> str:

@@ -112,7 +112,8 @@ def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
     width -= len("[]") * len(levels)
     lines = [""] * len(rows)
     for codes, length in zip(levels, lengths, strict=True):
-        room = max(width - sum(lengths) + length, width // len(levels))
+        left_by_others = width - (sum(lengths) - length)
+        room = max(left_by_others, width // len(levels))
         lines = [line + (code and f"[{code}]") for line, code in zip(lines, distinct_lines(codes, room), strict=True)]
     return lines
 
