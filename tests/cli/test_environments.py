@@ -244,6 +244,13 @@ def test_an_environment_that_does_not_parse_is_only_an_error_if_it_is_named(spla
         assert line.startswith(f"{level}: envs/prod.tfvars:1: {reason}")
 
 
+@pytest.mark.parametrize("name", ["envs/dev.tfvars", "terraform.tfvars"])
+def test_the_module_of_a_named_file_can_be_outside_the_current_folder(splat_ls, monkeypatch, name):
+    splat_ls.write({"app/main.tf": SWITCH, f"app/{name}": OFF, "elsewhere/notes.txt": ""})
+    monkeypatch.chdir("elsewhere")
+    assert splat_ls(f"check ../app/{name}").status == 1
+
+
 def test_var_file_is_not_suggested_for_a_called_module(splat_ls):
     splat_ls.write({"app/main.tf": SWITCH})
     assert "--var-file" in splat_ls("check").out

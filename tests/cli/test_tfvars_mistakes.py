@@ -120,7 +120,7 @@ def test_nothing_of_the_file_is_quoted(splat_ls):
 def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
     splat_ls.write({"main.tf": MODULE})
     reader, writer = os.pipe()
-    os.write(writer, MISFIT.encode())
+    os.write(writer, MISFIT.replace("} }", "}, other = {} }").encode())
     os.close(writer)
     found = underlined(splat_ls, f"--var-file /dev/fd/{reader}")
     os.close(reader)
