@@ -11,6 +11,8 @@ const BACKUP = `variable "on" { default = true }
 resource "terraform_data" "backup" { count = var.on ? 1 : 0 }
 output "backup" { value = terraform_data.backup[0].id }
 `;
+const SERVICES = `variable "services" { type = map(object({ image = string, replicas = optional(number, 1) })) }
+`;
 const WORKERS = `resource "terraform_data" "worker" { for_each = toset(["a", "b"]) }
 output "inputs" { value = terraform_data.worker[*].input }
 `;
@@ -90,6 +92,24 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.locator(".markers-panel .monaco-list-row", { hasText: "fails-by-default" }).waitFor();
   await page.keyboard.press("Control+Shift+M");
   step("var files");
+
+  writeFileSync(path.join(folder, "services.tf"), SERVICES);
+  writeFileSync(path.join(folder, "prod.tfvars"), 'on = false\nservices = {\n  web = { image = "web", replica = 3 }\n}\n');
+  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "prod.tfvars" }).dblclick();
+  await line("replica = 3").waitFor();
+  const warning = page.locator(".squiggly-warning");
+  await warning.hover({ force: true });
+  await page.locator(".monaco-hover", { hasText: "has no such attribute" }).waitFor();
+  await picture("tfvars");
+  await warning.click({ force: true });
+  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
+  await page.keyboard.press("Control+.");
+  await page.locator(".action-widget .monaco-list-row", { hasText: "Ignore `ignored-attribute`" }).waitFor();
+  await picture("tfvars-fixes");
+  await page.locator(".action-widget .monaco-list-row", { hasText: "Use `replicas`" }).click();
+  await line("replicas = 3").waitFor();
+  await warning.waitFor({ state: "detached" });
+  step("a typo in tfvars, and its correction");
 
   writeFileSync(path.join(folder, "outputs.tf"), 'output "workers" { value = terraform_data.worker[*].id }\n');
   writeFileSync(path.join(folder, "workers.tf"), WORKERS);
