@@ -131,7 +131,7 @@ def describe_unused_fallback(null: Context) -> str:
     fallback = unused_fallback(null)
     if fallback is None:
         return ""
-    return f"`{fallback.consuming_function}` returns null, not its fallback, because the attribute exists"
+    return f"`{fallback.consuming_function}` only falls back for a missing value, not for null"
 
 
 def _describe_count(call: Call) -> str:
@@ -264,8 +264,8 @@ def _describe_mismatch(site: ErrorSite) -> str:
 
 def _describe_whole_resource(context: Context, resource_type: str) -> str:
     if context.is_in_string:
-        return f"Can't insert a whole `{resource_type}` into a string, so it needs an attribute"
-    return f"{_requirement(context)} a string, so this `{resource_type}` needs an attribute"
+        return f"Can't insert a whole `{resource_type}` into a string (an attribute is missing)"
+    return f"{_requirement(context)} a string, not a whole `{resource_type}` (an attribute is missing)"
 
 
 def describe_tfvars_misfit(site: ErrorSite) -> str:

@@ -30,7 +30,7 @@ def absence_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield null_collection_fix(null)
     elif site.step is None and is_switched_off(site):
         yield from empty_splat_fixes(context)
-    elif site.step and all(use.guard.reach is Tristate.NO for use in final_uses(context)):
+    elif site.step and {use.guard.reach for use in final_uses(context)} == {Tristate.NO}:
         # Only blocks that are switched off read `role = var.role_arns[0]`. Otherwise, `try` would hide a mistake.
         yield replace_node(context, f"try({context.text}, null)")
 

@@ -21,13 +21,13 @@ from splat_ls.worlds.default_errors import default_errors
 
 
 class FailsWhenOff(Rule):
-    """Switch that can't be turned off, because its instance is read.
+    """Code that reads `x[0]`, although a variable can set its `count` to 0.
 
     With `count = var.audit ? 1 : 0`, this fails for `audit = false`, whatever the other variables are:
 
         aws_iam_role.audit[0].name              # use `one(aws_iam_role.audit[*].name)`
 
-    The values tried are both sides of a bool, an empty default, and any text for a string that's null or `""` by
+    The values tried are `true` and `false`, an empty default, and any text for a string that's null or `""` by
     default. Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
 
     It's a hint, because today's plans work. If others call your module, set `fails-when-off = "warning"`.
@@ -38,7 +38,7 @@ class FailsWhenOff(Rule):
     code = "fails-when-off"
     severity = Severity.HINT
     category = Category.LATENT
-    summary = "Switch that can't be turned off, because its instance is read"
+    summary = "Code that reads `x[0]`, although a variable can set its `count` to 0"
     examples = """
 variable "audit" { default = true }
 variable "alerts" { default = true }

@@ -10,7 +10,7 @@ from tests.support.terraform import failing_plans, write
 SWITCH = 'variable "on" { default = true }\nresource "terraform_data" "a" { count = var.on ? 1 : 0 }\n'
 ARNS = SWITCH + 'variable "arns" { default = [] }\n'
 SETTINGS = 'variable "v" { type = object({ tags = optional(map(string)), ids = optional(list(string)) }) }\n'
-NO_FALLBACK = "`%s` returns null, not its fallback, because the attribute exists"
+NO_FALLBACK = "is null, and `%s` only falls back for a missing value, not for null"
 
 # The module, with `@` for the code that fails; the argument; that code; the reason; the repair.
 REPAIRS = [
@@ -70,7 +70,8 @@ def test_the_repair_follows_the_note(splat_ls, module, argument, code, reason, r
     splat_ls.write(written)
     out = splat_ls("check main.tf").out
     assert out.partition("\n")[0].endswith(reason)
-    assert re.search(rf"= note: The module fails at m/main.tf:.*\n += help: There, use `{re.escape(repair)}`\n", out)
+    assert re.search(rf"= note: The module fails at m/main.tf:.*\n += help: There, use `{re.escape(repair)}`", out)
+    assert ("for the whole call" in out) == code.startswith("element")
     splat_ls("fix --unsafe main.tf")
     assert {name: splat_ls.read(name) for name in written} == written
 
@@ -87,6 +88,24 @@ def test_each_repair_makes_the_plan_work(tmp_path):
 @pytest.mark.parametrize("code", ["var.arns[0]", "element(var.arns, 0)"])
 def test_a_try_that_only_hides_the_failure_is_not_suggested(splat_ls, code):
     splat_ls.write(files(ARNS + 'resource "terraform_data" "b" { input = @ }', "arns = []", code))
+    ran = splat_ls("check main.tf")
+    assert ran.status == 1
+    assert "help:" not in ran.out
+
+
+@pytest.mark.parametrize(
+    ("argument", "code"),
+    [
+        ('v = ["a", "b"]', '"app-${var.v}"'),
+        ('v = ["a"]', "upper(var.v)"),
+        ('v = ["a"]', "[terraform_data.a[0].id, terraform_data.a[1].id]"),
+        ("v = var.v", "var.v[*].id"),
+    ],
+)
+def test_nothing_is_suggested_that_bends_the_module_to_a_wrong_argument(splat_ls, argument, code):
+    module = 'variable "v" {}\nresource "terraform_data" "a" { count = length(var.v) }\noutput o { value = @ }'
+    environments = {"dev.tfvars": "v = { a = { id = 1 } }", "prod.tfvars": "v = [{ id = 1 }]"}
+    splat_ls.write({**files(module, argument, code), "variables.tf": 'variable "v" {}', **environments})
     ran = splat_ls("check main.tf")
     assert ran.status == 1
     assert "help:" not in ran.out
@@ -109,7 +128,7 @@ def test_an_editor_shows_it_too(tmp_path, shows_notes):
     file = editor.open("main.tf", written["main.tf"])
     (finding,) = file.findings
     texts = [finding["message"], *(note["message"] for note in finding.get("relatedInformation", []))]
-    assert texts[-1].endswith(f"There, use `{repair}`")
+    assert texts[-1].endswith(f"{'There' if shows_notes else 'In the module'}, use `{repair}`")
     assert [action["title"] for action in file.actions(file.text.index("false"))] == [
         "Ignore `fails-by-default` on this line"
     ]

@@ -43,7 +43,7 @@ def annotated(case):
         lines[line] += "\n" + "#>".ljust(len(before)) + "^" * len(marked)
         lines[line] += f" {finding.severity.value} {finding.code}: {finding.message}"
         if finding.help_in_module:
-            lines[line] += f"\n#> {finding.help_in_module}"
+            lines[line] += f"\n#> There, use {finding.help_in_module}"
         for fix in finding.menu:
             lines[line] += f"\n#> {fix.applicability.name.lower()}: {fix.title}"
     return "\n".join(lines)

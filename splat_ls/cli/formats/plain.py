@@ -36,7 +36,7 @@ def full(reports: Sequence[Report]) -> Iterator[str]:
         for note in report.notes:
             yield f"{gutter} = note: {note.words} at {note.region}"
             if finding.help_in_module and note is report.notes[0]:
-                yield f"{gutter} = {style('help', fg='green')}: {visible(finding.help_in_module)}"
+                yield f"{gutter} = {style('help', fg='green')}: There, use {visible(finding.help_in_module)}"
         yield ""
 
 

@@ -121,7 +121,6 @@ module "child" {
   source = "./child"
   id     = ["a"]
 #>         ^^^^^ warning type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 variable "id" {}
@@ -250,7 +249,6 @@ module "child" {
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 terraform { required_version = ">= 1.5" }
@@ -261,7 +259,6 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]`
 }
 #- child/main.tf
 variable "id" { default = [] }
@@ -426,7 +423,6 @@ module "child" {
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: can't insert a list into a string
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.id` fail: can't insert a list into a string
-#> There, use `join(", ", var.id)`
 }
 #- child/main.tf
 variable "id" {}
@@ -465,7 +461,6 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `terraform_data.this` fail: can't insert a list into a string
-#> There, use `join(", ", self.input)`
 }
 #- child/main.tf
 variable "id" {}
@@ -491,7 +486,7 @@ check "id" {
 module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
-#> There, use `[for o in var.ids : upper(o)]`
+#> There, use `[for o in var.ids : upper(o)]` for the whole call
   ids    = terraform_data.three[*].id
 }
 #- child/main.tf
@@ -592,7 +587,6 @@ module "child" {
   source = "./child"
   ids    = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: This makes the module's `output.name` fail: `upper` takes a string, not a list
-#> There, use `[for o in var.ids : upper(o)]`
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `output.last` fail: `var.ids` has no `[3]`
 }
 #- child/main.tf
@@ -605,7 +599,6 @@ module "child" {
   source = "./child"
   id     = terraform_data.three[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: This makes the module's `module.inner.output.both` fail: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]`
   ids    = []
 }
 #- child/main.tf
@@ -722,7 +715,7 @@ output "size" { value = var.on ? 1 : 0 }
 module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]`
+#> There, use `[for o in var.id : upper(o)]` for the whole call
   id     = terraform_data.three[*].id
 }
 #- child/main.tf
@@ -752,7 +745,6 @@ module "child" {
   source = "./child"
   ids    = [terraform_data.single.id]
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: This makes the module's `terraform_data.a` fail: `for_each` keys must be known before apply
-#> There, use `{ for i, o in var.ids : i => o }`
 }
 #- child/main.tf
 variable "ids" {}

@@ -50,7 +50,7 @@ resource "aws_instance" "this" { security_groups = (var.label) }
 
 ### An object where one of its members belongs
 resource "aws_instance" "this" { subnet_id = terraform_data.single }
-#>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, so this `terraform_data` needs an attribute
+#>                                           ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not a whole `terraform_data` (an attribute is missing)
 #> manual: Use `terraform_data.single.id`
 
 locals { subnet = { id = "a" } }
@@ -66,11 +66,11 @@ resource "aws_instance" "this" {
 }
 
 resource "aws_instance" "this" { subnet_id = upper(terraform_data.single) }
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, so this `terraform_data` needs an attribute
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a whole `terraform_data` (an attribute is missing)
 #> guess: Use `terraform_data.single.id`
 
 resource "aws_instance" "this" { subnet_id = sensitive(terraform_data.single) }
-#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, so this `terraform_data` needs an attribute
+#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `subnet_id` takes a string, not a whole `terraform_data` (an attribute is missing)
 #> guess: Use `sensitive(terraform_data.single).id`
 
 ### A list where one value belongs
@@ -474,24 +474,24 @@ resource "aws_instance" "this" {
 ### A whole resource where a string belongs
 resource "aws_iam_role" "app" {}
 resource "aws_iam_role_policy_attachment" "this" { role = aws_iam_role.app }
-#>                                                        ^^^^^^^^^^^^^^^^ error type-mismatch: `role` takes a string, so this `aws_iam_role` needs an attribute
+#>                                                        ^^^^^^^^^^^^^^^^ error type-mismatch: `role` takes a string, not a whole `aws_iam_role` (an attribute is missing)
 #> guess: Use `aws_iam_role.app.id`
 #> guess: Use `aws_iam_role.app.arn`
 #> guess: Use `aws_iam_role.app.name`
 
 data "aws_iam_policy_document" "app" {}
 resource "aws_iam_policy" "this" { policy = data.aws_iam_policy_document.app }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `policy` takes a string, so this `data.aws_iam_policy_document` needs an attribute
-#> guess: Use `data.aws_iam_policy_document.app.id`
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `policy` takes a string, not a whole `data.aws_iam_policy_document` (an attribute is missing)
 #> guess: Use `data.aws_iam_policy_document.app.json`
+#> guess: Use `data.aws_iam_policy_document.app.id`
 
 locals { a = "subnet-${terraform_data.single}" }
-#>                     ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: Can't insert a whole `terraform_data` into a string, so it needs an attribute
+#>                     ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: Can't insert a whole `terraform_data` into a string (an attribute is missing)
 #> guess: Use `terraform_data.single.id`
 
 resource "other_thing" "app" {}
 locals { a = upper(other_thing.app) }
-#>                 ^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, so this `other_thing` needs an attribute
+#>                 ^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a whole `other_thing` (an attribute is missing)
 
 ### A provisioner's `command` and a connection's `host` take a string
 resource "terraform_data" "this" {
