@@ -6,6 +6,7 @@ from itertools import product
 
 import pytest
 
+from tests.cli.conftest import CommandLine
 from tests.rules.support import findings_of
 from tests.support.terraform import failing_plans, write
 
@@ -50,7 +51,10 @@ def is_reported(files):
 
 
 @pytest.mark.engine
-def test_a_value_is_reported_if_the_engine_refuses_it(tmp_path):
+def test_a_value_is_reported_if_the_engine_refuses_it(tmp_path, tmp_path_factory, monkeypatch):
+    root = tmp_path_factory.mktemp("root")
+    monkeypatch.chdir(root)
+    splat_ls = CommandLine(root)
     cases = {f"case{number}": pair for number, pair in enumerate(product(TYPES, VALUES))}
     as_argument = set()
     in_tfvars = set()
@@ -60,7 +64,8 @@ def test_a_value_is_reported_if_the_engine_refuses_it(tmp_path):
         write(tmp_path / name, files)
         if is_reported(files):
             as_argument.add((type_, value))
-        if is_reported({"main.tf": variable, "terraform.tfvars": f"v = {value}\n"}):
+        splat_ls.write({"main.tf": variable, "terraform.tfvars": f"v = {value}\n"})
+        if "[type-mismatch]" in splat_ls("check --format concise").out:
             in_tfvars.add((type_, value))
     refused = {cases[name] for name in failing_plans(tmp_path, list(cases))}
     assert as_argument == in_tfvars == refused - MISSED
