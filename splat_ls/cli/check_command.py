@@ -20,7 +20,7 @@ from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
-from splat_ls.cli.targets import STDIN, Scope, find_files, given_paths
+from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
 from splat_ls.text.markup import visible
@@ -46,7 +46,7 @@ def check_command(options: CheckOptions) -> int:
         raise click.UsageError(f"--statistics can't be combined with --format {options.output_format}. Use json.")
     linter = Linter.of(options, level=Severity(options.level))
     paths = given_paths(options)
-    files = find_files(linter, paths, options, Scope.MODULES if options.whole_modules else Scope.FILES_AND_TFVARS)
+    files = find_files(linter, paths, options, Expansion.ALL if options.whole_modules else Expansion.TFVARS)
     caller_files = files_of_callers(linter, files, options) if options.whole_modules else []
     assign_var_files(linter, files + caller_files, paths, options)
     warn_of_missing_var_files(linter, files, paths)

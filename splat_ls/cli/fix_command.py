@@ -18,7 +18,7 @@ from splat_ls.cli.options import FileOptions
 from splat_ls.cli.patch import patches
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report, echo
-from splat_ls.cli.targets import STDIN, Scope, find_files, given_paths
+from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
 from splat_ls.text.markup import visible
 from splat_ls.workspace.files import encode_text, read_text
 
@@ -35,7 +35,7 @@ def fix_command(options: FixOptions) -> int:
     if is_stdin and len(paths) > 1:
         raise click.UsageError("- can't be combined with other paths.")
     linter = Linter.of(options)
-    files = find_files(linter, paths, options, Scope.FILES)
+    files = find_files(linter, paths, options, Expansion.NONE)
     assign_var_files(linter, files, paths, options)
     # Invalid settings may have been meant to exclude any of the files, or to turn off any rule.
     fixable_files = files if linter.has_valid_settings(files) else []

@@ -28,8 +28,8 @@ class Keyless(Record):
     position: int
 
 
-Key: TypeAlias = str | int | Keyless
-InstanceKeys: TypeAlias = tuple[Key, ...]
+InstanceKey: TypeAlias = str | int | Keyless
+InstanceKeys: TypeAlias = tuple[InstanceKey, ...]
 """The key or position of an instance in each block, outermost first."""
 
 MAX_LISTED: Final = 100
@@ -88,7 +88,7 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
         yield Instance(outer.keys)
 
 
-def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[Key, Mapping[str, Value]]]:
+def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[InstanceKey, Mapping[str, Value]]]:
     """Yields the key of each instance of one block, and the name that it binds."""
     if deciding.is_secret:
         return  # `each.key` mustn't lose the mark.
@@ -105,7 +105,7 @@ def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[Ke
             yield from ((key, {"each": iterator}) for key, iterator in _iterators(deciding))
 
 
-def _iterators(source: Value) -> Iterator[tuple[Key, Value]]:
+def _iterators(source: Value) -> Iterator[tuple[InstanceKey, Value]]:
     """Yields the key of each member of a `for_each`, and the value of `each` for it."""
     if not source.is_complete:
         return
@@ -119,7 +119,7 @@ def _iterators(source: Value) -> Iterator[tuple[Key, Value]]:
             yield position, object_value({"key": number_value(position), "value": member})
 
 
-def member_key(key: Value, position: int) -> Key:
+def member_key(key: Value, position: int) -> InstanceKey:
     """Returns the key of a member of a collection. In a set, that's the member itself."""
     if isinstance(key.data, str | int) and key.type.kind is not Kind.BOOL and not key.is_secret:
         return key.data

@@ -66,7 +66,7 @@ class Environments(Record, dict=True):
             own = self.files[file]
             unknown: dict[str, Declaration] = {}
             for other, values in self.files.items():
-                if self._surely_set[other].isdisjoint(own):
+                if self._surely_set_by[other].isdisjoint(own):
                     unknown |= {address: unknown_tfvars_value(address, other.path) for address in values}
             checked[file.name] = unknown | dict(own)
         return checked
@@ -78,13 +78,13 @@ class Environments(Record, dict=True):
         return {name: _differences(first, values) for name, values in self.checked.items()}
 
     @cached_property
-    def _surely_set(self) -> Mapping[TfvarsFile, AbstractSet[str]]:
+    def _surely_set_by(self) -> Mapping[TfvarsFile, AbstractSet[str]]:
         return {file: _surely_set(file, own) for file, own in self.files.items()}
 
     @cached_property
     def set_anywhere(self) -> frozenset[str]:
         """The addresses that some environment is known to set."""
-        return frozenset(address for file, own in self.files.items() for address in self._surely_set[file] & own.keys())
+        return frozenset().union(*(self._surely_set_by[file] & own.keys() for file, own in self.files.items()))
 
     def sets(self, address: str) -> bool:
         return any(address in values for values in self.checked.values())

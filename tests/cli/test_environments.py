@@ -226,7 +226,7 @@ def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
 def test_a_named_environment_stands_for_its_module(splat_ls):
     splat_ls.write({**STAGES, "legacy.tf": 'output "ids" { value = terraform_data.a.*.id }', "tests/a.tfvars": OFF})
     assert findings(splat_ls, "envs/prod.tfvars") == findings(splat_ls) != []
-    assert "tests/a.tfvars: Skipped, because it's no module's environment" in splat_ls("check tests/a.tfvars").err
+    assert "tests/a.tfvars: Skipped, because no module reads it" in splat_ls("check tests/a.tfvars").err
     splat_ls("fix envs/prod.tfvars")
     assert ".*." in splat_ls.read("legacy.tf")
 

@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Final, TypeAlias
 
 from splat_ls.evaluate.evaluate import evaluate, new_state
-from splat_ls.ide.explain.iterations import iterations, loops_read
+from splat_ls.ide.explain.known_iterations import known_iterations, loops_read
 from splat_ls.ide.explain.value_table import Cell, Listing, Words
 from splat_ls.module.known_instances import MAX_LISTED, InstanceKeys, instances_read
 from splat_ls.module.module import Module
@@ -206,8 +206,9 @@ def _sample(planned: Context, budget: int) -> _Sample:
     rows: list[tuple[InstanceKeys, Scope]] = []
     cost = 0
     for instance in instances:
-        found = iterations(read.loops, planned.attribute.scope.with_names(instance.bound), state, limit)
-        rows += [((*instance.keys, *keys), scope) for keys, scope in islice(found, MAX_LISTED - len(rows))]
+        iterations = known_iterations(read.loops, planned.attribute.scope.with_names(instance.bound), state, limit)
+        for keys, scope in islice(iterations, MAX_LISTED - len(rows)):
+            rows.append(((*instance.keys, *keys), scope))
         cost = MAX_STEPS - state.steps
         if cost > limit:
             break

@@ -8,7 +8,7 @@ from itertools import zip_longest
 from typing import Final, TypeAlias
 
 from splat_ls.ide.explain.difference import distinct_lines
-from splat_ls.module.known_instances import InstanceKeys, Key, Keyless
+from splat_ls.module.known_instances import InstanceKey, InstanceKeys, Keyless
 from splat_ls.text.markup import visible
 from splat_ls.text.record import Record
 from splat_ls.value.outline import Outline
@@ -118,7 +118,7 @@ def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
     return lines
 
 
-def _key_code(key: Key) -> str:
+def _key_code(key: InstanceKey) -> str:
     if isinstance(key, Keyless):
         return "…"
     return string_code(key) if isinstance(key, str) else str(key)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TypeAlias
 
 from splat_ls.evaluate.loops import body_scope, loop_members, member_scope
 from splat_ls.module.known_instances import InstanceKeys, member_key
@@ -15,14 +14,17 @@ from splat_ls.value.scope import Scope
 from splat_ls.value.state import MAX_STEPS, EvalState
 from splat_ls.value.value import Tristate
 
-_Filtered: TypeAlias = "tuple[For | TemplateFor, Expression | None]"
-"""A loop, and its `if` unless the node is in there."""
+
+class _Loop(Record):
+    node: For | TemplateFor
+    condition: Expression | None
+    """Its `if`, unless the hovered node is a part of that."""
 
 
 class LoopsRead(Record):
     """The loops that can change a node's value, outermost first."""
 
-    loops: tuple[_Filtered, ...]
+    loops: tuple[_Loop, ...]
     code: Tuple
     """The node, and the sources and conditions of these loops."""
 
@@ -40,12 +42,12 @@ def loops_read(context: Context) -> LoopsRead:
         if isinstance(loop, For) and loop.condition and node.start < loop.condition.start:
             condition = loop.condition
             code.append(condition)
-        loops.append((loop, condition))
+        loops.append(_Loop(loop, condition))
     return LoopsRead(tuple(reversed(loops)), code=Tuple(node.start, node.end, tuple(code)))
 
 
-def iterations(
-    loops: Sequence[_Filtered], scope: Scope, state: EvalState, budget: int
+def known_iterations(
+    loops: Sequence[_Loop], scope: Scope, state: EvalState, budget: int
 ) -> Iterator[tuple[InstanceKeys, Scope]]:
     """Yields the keys and the scope of each iteration, until `state` has spent the budget.
 
@@ -54,15 +56,15 @@ def iterations(
     if not loops:
         yield (), scope
         return
-    (loop, condition), *inner_loops = loops
-    source = state.value(loop.source, scope)
+    loop, *inner_loops = loops
+    source = state.value(loop.node.source, scope)
     if source.length is None or source.is_secret:
-        yield from iterations(inner_loops, body_scope(loop, source, scope), state, budget)
+        yield from known_iterations(inner_loops, body_scope(loop.node, source, scope), state, budget)
         return
     for position, ((key, member), _) in enumerate(loop_members(source, state)):
-        inner = member_scope(loop, source, (key, member), scope)
-        if condition is None or not _is_dropped(condition, inner, state):
-            for keys, innermost in iterations(inner_loops, inner, state, budget):
+        inner = member_scope(loop.node, source, (key, member), scope)
+        if loop.condition is None or not _is_dropped(loop.condition, inner, state):
+            for keys, innermost in known_iterations(inner_loops, inner, state, budget):
                 yield (member_key(key, position), *keys), innermost
         if MAX_STEPS - state.steps > budget:
             return
