@@ -29,8 +29,9 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
         text = result
         snippet = Snippet(text, path)
     if text == given:
-        reasons = result or ([*_why_no_splat(snippet)] if form == "splat" else [])
-        click.echo("\n".join(reasons) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
+        if not result and form == "splat":
+            result = list(_why_no_splat(snippet))
+        click.echo("\n".join(result) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
         return 1
     for refusal in result:
         click.echo(refusal, err=True)

@@ -141,7 +141,7 @@ def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) ->
     elif files:
         yield from _labeled("Value:", lines)
         if has_var_file and len(lines) == 1:
-            yield from _labeled("Default:", lines)  # Scripts still read this line.
+            yield from _labeled("Default:", lines)  # Scripts for older versions read this line.
         yield from _labeled("From:", files)
     else:
         yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))

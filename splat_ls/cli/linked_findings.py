@@ -38,7 +38,7 @@ class Links:
         return shared_outside(self.targets)
 
     def merge(self, reports: Sequence[Report]) -> list[Report]:
-        """Returns each finding once. Those in tfvars files come last; several modules may read such a file."""
+        """Returns each finding once. Several modules may read one tfvars file, whose findings come last."""
         in_tfvars: dict[tuple[str, Span, str], Report] = {}
         for report in reports:
             if report.at_type:

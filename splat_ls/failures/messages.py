@@ -314,7 +314,7 @@ def _describe_results(site: ErrorSite) -> str:
         return f"One result is {actual}, the other {expected}"
     for ordinal, result in zip(("first", "second"), results, strict=False):
         if position := first_other_type(result.type.items or ()):  # `on ? ["a", {}] : []`
-            return f"In the {ordinal} result, element `[{position}]` has another type than those before it"
+            return f"In the {ordinal} result, element `[{position}]` differs in type from the earlier ones"
     return "The results have different types"
 
 

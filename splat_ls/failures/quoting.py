@@ -1,9 +1,9 @@
 """The one place that decides what a finding may quote.
 
 Findings end up in logs and pull requests. So no message or fix holds anything sensitive, nor a string or a key from a
-tfvars file. Whatever words a value asks here first, and all fixes pass through `may_write`.
+tfvars file. Code that puts a value into a message asks here first, and all fixes pass through `may_write`.
 
-It goes by the variables that an attribute reads. Unlike a mark on a value, those can't get lost in a loop or function.
+The answer depends on the variables that an attribute reads. A mark on a value could get lost in a loop or function.
 """
 
 from __future__ import annotations

@@ -115,12 +115,15 @@ def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
 
 
 def first_other_type(types: Sequence[Type]) -> int | None:
-    """Returns the position of the first type that has none in common with those before it."""
-    common = types[0] if types else None
+    """Returns the position of the first type that doesn't unify with the earlier ones."""
+    if not types:
+        return None
+    common = types[0]
     for position, type_ in enumerate(types):
-        common = common and unify([common, type_])
-        if common is None:
+        unified = unify([common, type_])
+        if unified is None:
             return position
+        common = unified
     return None
 
 

@@ -31,6 +31,7 @@ from splat_ls.syntax.nodes import (
 from splat_ls.text.record import replace
 
 _Fact: TypeAlias = tuple[Expression | None, bool]
+"""A condition, and whether it holds."""
 
 _MAX_STEPS: Final = 10
 """How many operators and locals in a row are followed. Locals can form a cycle."""

@@ -46,7 +46,7 @@ def in_each_environment(
     for by_name in versions.values():
         working = [in_environment for name, in_environment in attributes.items() if name not in by_name]
         if working and next(iter(by_name.values())).category in (Category.LEGACY, Category.LATENT):
-            continue  # Another environment has found something worse than a `.*`, or than what may fail one day.
+            continue  # In another environment, a real failure takes the place of this `.*` or hint.
         merged.append(_merged(by_name, working, rules, depth))
     return merged
 

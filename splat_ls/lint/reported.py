@@ -14,7 +14,7 @@ from splat_ls.failures.absence import is_absence
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.failures.shared_cause import cause_in_variables
-from splat_ls.fixes.fix import Applicability, Candidate, Fix
+from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
@@ -102,13 +102,11 @@ def at_argument(
     called_code = in_module.code if in_module else None
     if problem.variable and in_module is None and not is_absence(failure.site):
         # It's probably the argument that's wrong: `join` for `name = ["a", "b"]` would only hide that.
-        fixes = () if variables else filter(_is_proven, inner.fixes)  # Other environments may pass another shape.
-        inner = replace(inner, fixes=fixes)
-    return Reported(reported.rule, violation, severity, World.CALL, problem, called_code, in_module=inner)
-
-
-def _is_proven(candidate: Candidate) -> bool:
-    return isinstance(candidate, Fix) and candidate.applicability is Applicability.UNSAFE
+        proven = (fix for fix in inner.fixes if isinstance(fix, Fix) and fix.applicability is Applicability.UNSAFE)
+        inner = replace(inner, fixes=() if variables else proven)  # Other environments may pass another shape.
+    return Reported(
+        reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code, in_module=inner
+    )
 
 
 def _blame(problem: CallProblem, argument: AttributeContext) -> str:

@@ -35,7 +35,7 @@ def has_password(module: Resolver, variable: str) -> bool:
 
 
 def without_passwords(value: Value, name: str) -> Value:
-    """Makes text with a password unknown, and all under a name like `password`. Without any, it's the same object."""
+    """Makes all parts of a value unknown that look like passwords. Returns the same object if there are none."""
     if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
         return value
     if is_secret_name(name) or (isinstance(value.data, str) and _SECRET_TEXT.search(value.data)):

@@ -122,7 +122,7 @@ def _fails_already(reference: BlockReference) -> bool:
 def _is_refused(tried: AttributeContext, addresses: list[str]) -> bool:
     """Returns whether a `validation` or `precondition` about some addresses stops the plan with its own message."""
     plan = tried.module.by_default
-    for address in addresses:
+    for address in addresses:  # The list grows by the locals that read them.
         for _, _, placed in plan.mentioning(address):
             if placed.blocks[-1].type in ("validation", "precondition") and placed.attribute.name == "condition":
                 condition = AttributeContext(plan, placed)

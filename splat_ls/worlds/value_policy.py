@@ -122,7 +122,7 @@ def _variables_below(weakest: _Source, module: Module, readers: Iterable[PlacedA
 
 
 def _keeps_default(environment: Module, variable: str) -> bool:
-    """Returns whether a plan really has a default: if dev.tfvars sets `host`, prod.tfvars would set it too."""
+    """Returns whether an environment keeps a default that another replaces: dev sets `host`, but prod doesn't."""
     if not environment.is_set_by_environments(variable):
         return False
     # dev.tfvars may have a dummy, while prod gets the real one from `TF_VAR_token`.

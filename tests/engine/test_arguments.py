@@ -46,10 +46,6 @@ MISSED = {
 """The engines can't unify a null without a type here. We let it take any type."""
 
 
-def is_reported(files):
-    return any(finding.code != "ignored-attribute" for _, finding in findings_of(files))
-
-
 @pytest.mark.engine
 def test_a_value_is_reported_if_the_engine_refuses_it(tmp_path, tmp_path_factory, monkeypatch):
     root = tmp_path_factory.mktemp("root")
@@ -62,7 +58,7 @@ def test_a_value_is_reported_if_the_engine_refuses_it(tmp_path, tmp_path_factory
         variable = f'variable "v" {{ type = {type_} }}\n'
         files = {"main.tf": f'module "m" {{\n  source = "./m"\n  v = {value}\n}}\n', "m/main.tf": variable}
         write(tmp_path / name, files)
-        if is_reported(files):
+        if any(finding.code != "ignored-attribute" for _, finding in findings_of(files)):
             as_argument.add((type_, value))
         splat_ls.write({"main.tf": variable, "terraform.tfvars": f"v = {value}\n"})
         if "[type-mismatch]" in splat_ls("check --format concise").out:

@@ -14,8 +14,9 @@ _WORD: Final = re.compile(r"\\.|[^\W_]+|.")
 """A part of a string that's better not cut: an escape, or a run of letters and digits."""
 _MIN_WIDTH: Final = len('"…a word…"')
 _MIN_ROOM: Final = 30
-"""What it takes to add a cut entry to one that's already shown."""
+"""The least room that a second cut entry needs. In less, it would be mostly `…`."""
 _WIDENING: Final = 8
+"""How many characters are added at a time, until equal lines differ."""
 
 
 def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
@@ -26,7 +27,8 @@ def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
         alike = [by_text[text] for text in texts]
         lines |= {text: _cut(by_text[text], alike, width) for text in texts}
     for room in range(width + _WIDENING, 3 * width, _WIDENING):
-        lines |= {text: _cut(by_text[text], outlines, room) for texts in _same_lines(lines) for text in texts}
+        for texts in _same_lines(lines):
+            lines |= {text: _cut(by_text[text], outlines, room) for text in texts}
     return [lines[str(outline)] for outline in outlines]
 
 
@@ -50,12 +52,13 @@ def _cut(outline: Outline, rows: Sequence[Outline], width: int) -> str:
         content = outline.contents[key]
         still_alike = [row for row in alike if str(row.contents.get(key)) == str(content)]
         if kept and len(still_alike) == len(alike):
-            continue
+            continue  # It sets no further row apart.
         room = width - len(_only(outline, {**kept, key: ""}))
-        if room >= min(len(str(content)), _MIN_ROOM if kept else _MIN_WIDTH):
+        least_room = _MIN_ROOM if kept else _MIN_WIDTH
+        if room >= min(len(str(content)), least_room):
             kept[key] = _cut(content, [row.contents[key] for row in alike if key in row.contents], room)
         alike = still_alike
-    for key in keys:
+    for key in keys:  # Fills the rest of the line with whole entries.
         with_entry = {**kept, key: str(outline.contents[key])}
         if len(_only(outline, with_entry)) <= width:
             kept = with_entry
@@ -63,7 +66,7 @@ def _cut(outline: Outline, rows: Sequence[Outline], width: int) -> str:
 
 
 def _varying_keys(group: Group, rows: Sequence[Group]) -> list[str | int]:
-    """Returns the positions at which the rows differ, or the names, starting with those that say most in least room."""
+    """Returns the positions or names at which the rows differ. Short attributes with many values come first."""
     texts = {key: {f"{key} = {row.contents.get(key)}" for row in rows} for key in group.contents}
     varying = [key for key in texts if len(texts[key]) > 1] or list(texts)
 

@@ -114,7 +114,9 @@ def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
     for codes, length in zip(levels, lengths, strict=True):
         left_by_others = width - (sum(lengths) - length)
         room = max(left_by_others, width // len(levels))
-        lines = [line + (code and f"[{code}]") for line, code in zip(lines, distinct_lines(codes, room), strict=True)]
+        for row, code in enumerate(distinct_lines(codes, room)):
+            if code:  # A loop over an unknown source adds no key.
+                lines[row] += f"[{code}]"
     return lines
 
 

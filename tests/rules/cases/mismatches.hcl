@@ -522,7 +522,7 @@ locals { a = var.on ? var.names : (var.off ? var.names : {}) }
 
 ### The elements of one result differ from each other
 locals { a = var.on ? [["load", "mean", { unit = "s" }], ["peak", { unit = "s" }]] : [] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the first result, element `[1]` has another type than those before it
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the first result, element `[1]` differs in type from the earlier ones
 
 locals { a = var.on ? [] : ["a", 1, { unit = "s" }] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the second result, element `[2]` has another type than those before it
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the second result, element `[2]` differs in type from the earlier ones
