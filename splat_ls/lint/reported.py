@@ -14,10 +14,10 @@ from splat_ls.failures.absence import is_absence
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.failures.shared_cause import cause_in_variables
-from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
+from splat_ls.module.module import Module
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.text.record import Record, replace
@@ -41,7 +41,7 @@ class Reported(Record):
     called_code: str | None = None
     """If its cause has a finding in a called module, the rule that reports that."""
     in_module: Violation | None = None
-    """At a call, the violation where the called module fails, with the values of the call."""
+    """At a call, the violation in the called module, if that's what needs a repair."""
 
     @property
     def is_mistake(self) -> bool:
@@ -100,13 +100,26 @@ def at_argument(
     )
     severity = Severity.ERROR if is_wrong_splat_for_any_input(problem, argument) else Severity.WARNING
     called_code = in_module.code if in_module else None
-    if problem.variable and in_module is None and not is_absence(failure.site):
-        # It's probably the argument that's wrong: `join` for `name = ["a", "b"]` would only hide that.
-        proven = (fix for fix in inner.fixes if isinstance(fix, Fix) and fix.applicability is Applicability.UNSAFE)
-        inner = replace(inner, fixes=() if variables else proven)  # Other environments may pass another shape.
+    is_module_at_fault = in_module is not None or _needs_other_code(problem, caller)
     return Reported(
-        reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code, in_module=inner
+        reported.rule,
+        violation,
+        severity,
+        World.CALL,
+        problem=problem,
+        called_code=called_code,
+        in_module=inner if is_module_at_fault else None,
     )
+
+
+def _needs_other_code(problem: CallProblem, caller: Module) -> bool:
+    """Returns whether the module has to change, not the argument. `toset` for `rules = ["a"]` breaks other calls."""
+    failure = problem.failure
+    if problem.variable is None or is_absence(failure.site):
+        return True
+    if failure.site.failure.actual.instances:
+        return True  # No argument makes a list of the `x` in `x[*].id`, if that block has `for_each`.
+    return failure.site.recurs_in(failure.attribute.for_any_caller(caller)) is not None
 
 
 def _blame(problem: CallProblem, argument: AttributeContext) -> str:

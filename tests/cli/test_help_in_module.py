@@ -1,5 +1,6 @@
 """A finding at a call shows how to repair the called module, but nothing applies that."""
 
+import json
 import re
 
 import pytest
@@ -51,11 +52,11 @@ REPAIRS = [
     ),
     (SETTINGS + "output o { value = length(@) }", "v = {}", "var.v.ids", "is null", "coalesce(var.v.ids, [])"),
     (
-        'variable "v" {}\noutput o { value = @ }',
-        'v = { a = { id = "a" } }',
-        "var.v[*].id",
+        'variable "v" {}\nresource "terraform_data" "a" { for_each = var.v }\noutput o { value = @ }',
+        "v = { a = 1 }",
+        "terraform_data.a[*].id",
         "not a list",
-        "values(var.v)[*].id",
+        "values(terraform_data.a)[*].id",
     ),
 ]
 
@@ -99,16 +100,28 @@ def test_a_try_that_only_hides_the_failure_is_not_suggested(splat_ls, code):
         ('v = ["a", "b"]', '"app-${var.v}"'),
         ('v = ["a"]', "upper(var.v)"),
         ('v = ["a"]', "[terraform_data.a[0].id, terraform_data.a[1].id]"),
-        ("v = var.v", "var.v[*].id"),
+        ("v = { a = { id = 1 } }", "var.v[*].id"),
     ],
 )
 def test_nothing_is_suggested_that_bends_the_module_to_a_wrong_argument(splat_ls, argument, code):
     module = 'variable "v" {}\nresource "terraform_data" "a" { count = length(var.v) }\noutput o { value = @ }'
-    environments = {"dev.tfvars": "v = { a = { id = 1 } }", "prod.tfvars": "v = [{ id = 1 }]"}
-    splat_ls.write({**files(module, argument, code), "variables.tf": 'variable "v" {}', **environments})
+    splat_ls.write(files(module, argument, code))
     ran = splat_ls("check main.tf")
     assert ran.status == 1
     assert "help:" not in ran.out
+
+
+def test_an_installed_module_gets_the_repair_of_its_own_mistake(splat_ls):
+    module, argument, code, _, repair = REPAIRS[-1]
+    record = {"Key": "m", "Source": "example/net/generic", "Version": "1.0.0", "Dir": ".terraform/modules/m"}
+    splat_ls.write(
+        {
+            "main.tf": f'module "m" {{\n  source = "example/net/generic"\n  {argument}\n}}\n',
+            ".terraform/modules/modules.json": json.dumps({"Modules": [record]}),
+            ".terraform/modules/m/main.tf": module.replace("@", code),
+        }
+    )
+    assert f"There, use `{repair}`" in splat_ls("check").out
 
 
 def test_a_key_from_tfvars_is_no_correction(splat_ls):
