@@ -10,7 +10,7 @@ from weakref import WeakKeyDictionary
 from splat_ls.sources.data_tree import holds_values
 from splat_ls.sources.declaration import VALUES
 from splat_ls.sources.environments import Environments, TfvarsFile
-from splat_ls.sources.file_names import Tool, is_module_file
+from splat_ls.sources.file_names import Tool, is_module_file, is_override
 from splat_ls.sources.interface import Interface
 from splat_ls.sources.module_index import ModuleCall, ModuleIndex
 from splat_ls.sources.queries import ANY_EDIT
@@ -64,10 +64,11 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def variable_files(self) -> Mapping[str, Tree]:
-        """The files that declare variables, or set them for every plan, by path."""
+        """The files that declare or may override variables, or set them for every plan, by path."""
         variables = [address for address in self.index.addresses if address.startswith("var.")]
         declaring = {written.path for address in variables for written in self.index.written(address)}
-        return {path: tree for path, tree in self.index.trees.items() if path in declaring or holds_values(tree)}
+        trees = self.index.trees.items()
+        return {path: tree for path, tree in trees if path in declaring or is_override(path) or holds_values(tree)}
 
     def is_in_tfvars(self, address: str) -> bool:
         """Returns whether any plan gets a value for an address such as `tfvars.zones`."""

@@ -67,3 +67,31 @@ def test_a_default_starts_to_count_when_another_environment_sets_it(tmp_path):
     assert editor.codes("main.tf") == ["fails-by-default"]
     dev.replace('host = "a"', "")
     assert editor.codes("main.tf") == []
+
+
+@pytest.mark.parametrize(("name", "text"), [("prod.tfvars", HCL), ("prod.json", JSON)])
+def test_a_listed_file_outside_the_module_is_checked_for_each_open_module(tmp_path, name, text):
+    other = MODULE.replace("image = string, replicas", "replica")
+    settings = f'var-files = ["../envs/{name}"]'
+    write(tmp_path, {"app/main.tf": MODULE, "db/main.tf": other, f"envs/{name}": text, ".splat-ls.toml": settings})
+    editor = Editor(tmp_path)
+    app = editor.open("app/main.tf", MODULE)
+    (finding,) = editor.findings[(tmp_path / "envs" / name).as_uri()]
+    assert finding["relatedInformation"][0]["location"]["uri"] == app.uri
+
+    db = editor.open("db/main.tf", other)
+    assert editor.codes(f"envs/{name}") == ["ignored-attribute", "ignored-attribute"]
+    db.replace("replica", "image = string, replicas")
+    assert editor.codes(f"envs/{name}") == ["ignored-attribute"]
+    app.close()
+    db.close()
+    assert editor.codes(f"envs/{name}") == []
+
+
+def test_an_override_that_does_not_parse_may_change_the_type(tmp_path):
+    write(tmp_path, {"main.tf": MODULE, "prod.tfvars": HCL})
+    editor = Editor(tmp_path)
+    override = editor.open("override.tf.json", "{}")
+    assert editor.codes("prod.tfvars") == ["ignored-attribute"]
+    override.replace("}", "")
+    assert editor.codes("prod.tfvars") == []
