@@ -14,10 +14,10 @@ from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_v
 
 _SECRET_NAME: Final = re.compile(
     r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private|account)[-_]?key|connection[-_]?string"
-    r"|((^|[-_.])pass|(?-i:[a-z]Pass)|pwd)$"  # `db_pass` and `dbPass`, but not `bypass` or `pass_through`
+    r"|((?<!by)pass|pwd)$"  # `db_pass` and `dbpass`, but not `bypass` or `pass_through`
 )
-_SECRET_TEXT: Final = re.compile(r"(?i)://[^/\s:]*:\S+@|[?&;] ?(password|pwd)=")
-"""Matches `postgres://app:hunter2@db`, `jdbc:mysql://db/shop?password=hunter2` and `Server=db;Password=hunter2`."""
+_SECRET_TEXT: Final = re.compile(r"(?i)://[^/\s:]*:\S+@|(password|pwd|accountkey|accesskey) ?=")
+"""Matches `postgres://app:hunter2@db`, `Server=db;Password=hunter2` and `AccountName=logs;AccountKey=hunter2`."""
 
 
 def is_secret_name(name: str) -> bool:
