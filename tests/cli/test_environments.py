@@ -244,6 +244,12 @@ def test_an_environment_that_does_not_parse_is_only_an_error_if_it_is_named(spla
         assert line.startswith(f"{level}: envs/prod.tfvars:1: {reason}")
 
 
+def test_a_named_file_that_no_module_reads_has_to_parse_unless_it_is_excluded(splat_ls):
+    splat_ls.write({"app/main.tf": SWITCH, "envs/prod.tfvars": "on = ["})
+    assert splat_ls("check envs/prod.tfvars").status == 2
+    assert splat_ls("check envs/prod.tfvars --exclude envs").status == 0
+
+
 @pytest.mark.parametrize("name", ["envs/dev.tfvars", "terraform.tfvars"])
 def test_the_module_of_a_named_file_can_be_outside_the_current_folder(splat_ls, monkeypatch, name):
     splat_ls.write({"app/main.tf": SWITCH, f"app/{name}": OFF, "elsewhere/notes.txt": ""})

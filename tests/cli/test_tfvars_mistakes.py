@@ -144,6 +144,13 @@ def test_what_hides_a_finding(splat_ls, files, left):
     assert [finding["code"] for finding in findings(splat_ls)] == left
 
 
+def test_a_comment_with_an_unknown_code_gets_one_warning(splat_ls):
+    splat_ls.write({"main.tf": MODULE, "other.tf": "", "prod.tfvars": f"\n# splat-ls: ignore[type-mismach]\n{MISFIT}"})
+    (warning,) = splat_ls("check").err.splitlines()
+    assert warning.startswith("warning: prod.tfvars:2: ")
+    assert "`type-mismatch`" in warning
+
+
 def test_an_old_baseline_entry_at_the_type_accepts_all_misfits(splat_ls):
     entry = {"path": "main.tf", "code": "type-mismatch", "text": "type = map(object({", "count": 1}
     baseline = json.dumps({"version": 1, "findings": [entry]})
