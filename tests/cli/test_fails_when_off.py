@@ -64,6 +64,7 @@ def test_the_values_that_are_tried(splat_ls, variable, count, word):
         (reader("", "local.x[0].id") + "locals { x = terraform_data.x }\n", True),
         (reader("count = length(terraform_data.x)"), False),
         (reader("count = var.w ? 1 : 0"), False),
+        (reader("count = var.w && !var.v ? 1 : 0"), False),
         (reader("depends_on = [terraform_data.x[0]]", "1"), False),
         (reader("connection { host = terraform_data.x[0].id }", "1"), False),
         (READ + precondition("var.v"), False),

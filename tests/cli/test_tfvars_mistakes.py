@@ -31,6 +31,7 @@ MISFITS = [
     ('{ mail = { size = "three" } }', '"three"', "`var.queues[*].size` takes a number, not a string"),
     ("{ mail = { size = 1, alarms = [{ depth = 1 }, {}] } }", "{}", "`var.queues[*].alarms[*]` lacks `depth`"),
     ("{\n  mail = {\n    encrypted = true\n  }\n}", "mail", "`var.queues[*]` lacks `size`"),
+    ("{ mail = { size = 1, alarms = [{\n}] } }", "{", "`var.queues[*].alarms[*]` lacks `depth`"),
     ("[\n  { size = 1 },\n]", "queues", "`var.queues` takes a map, not a list"),
     ("null", "null", "`var.queues` can't be null"),
 ]
@@ -142,6 +143,11 @@ def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
 def test_what_hides_a_finding(splat_ls, files, left):
     splat_ls.write({"main.tf": MODULE, "dev.tfvars": MISFIT, "prod.tfvars": TYPO, **files})
     assert [finding["code"] for finding in findings(splat_ls)] == left
+
+
+def test_a_finding_below_the_level_is_left_out(splat_ls):
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": TYPO})
+    assert findings(splat_ls, "--level error") == []
 
 
 def test_a_comment_with_an_unknown_code_gets_one_warning(splat_ls):

@@ -95,3 +95,8 @@ def test_an_override_that_does_not_parse_may_change_the_type(tmp_path):
     assert editor.codes("prod.tfvars") == ["ignored-attribute"]
     override.replace("}", "")
     assert editor.codes("prod.tfvars") == []
+
+
+def test_an_excluded_file_has_no_findings(tmp_path):
+    write(tmp_path, {"main.tf": MODULE, "terraform.tfvars": HCL, ".splat-ls.toml": 'exclude = ["*.tfvars"]'})
+    assert Editor(tmp_path).open("terraform.tfvars", HCL, "terraform-vars").codes == []

@@ -177,3 +177,14 @@ async def test_closed_callers_are_checked_when_the_typing_has_ended(editor, tmp_
     assert editor.codes("a/main.tf") == ["map-splat"]
     child.save()
     await editor.until(lambda: editor.codes("a/main.tf") == [])
+
+
+async def test_half_typed_tfvars_keep_their_findings(editor):
+    await opened(editor, 'variable "v" { type = object({ name = optional(number) }) }')
+    file = await opened(editor, "v = { nmae = 1 }\n", "terraform.tfvars")
+    editor.published.clear()
+    file.replace("\n", "\nw = [")
+    await editor.until(lambda: "main.tf" in editor.published)
+    assert file.codes == ["ignored-attribute"]
+    file.save()
+    assert await checked(editor, file) == []

@@ -87,3 +87,11 @@ def test_values_keys_and_file_names_stay_text():
     assert (label, opener, len(lines), closer) == ("Value:", "`````terraform", 3, "`````")
     assert not re.search("[\x1b\u202e]", shown)
     assert markdown({"envs/`[x](y).tfvars": "v = 1"}) == "With ``envs/`[x](y).tfvars``: `1`"
+
+
+def test_a_row_only_gets_wider_if_it_would_look_like_another():
+    protection = "advanced_threat_protection_enabled"
+    days = "number_of_days_to_keep_the_backups"
+    values = [f"{{ {protection} = {on}, {days} = {number} }}" for on in ("false", "true") for number in (1, 2)]
+    lines = table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)})
+    assert [line.partition(" = ")[2] for line in lines] == values
