@@ -17,7 +17,6 @@ from splat_ls.failures.shared_cause import cause_in_variables
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.lint.wrong_shapes import CalledCause
-from splat_ls.module.module import Module
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.text.record import Record, replace
@@ -100,26 +99,7 @@ def at_argument(
     )
     severity = Severity.ERROR if is_wrong_splat_for_any_input(problem, argument) else Severity.WARNING
     called_code = in_module.code if in_module else None
-    is_module_at_fault = in_module is not None or _needs_other_code(problem, caller)
-    return Reported(
-        reported.rule,
-        violation,
-        severity,
-        World.CALL,
-        problem=problem,
-        called_code=called_code,
-        in_module=inner if is_module_at_fault else None,
-    )
-
-
-def _needs_other_code(problem: CallProblem, caller: Module) -> bool:
-    """Returns whether the module has to change, not the argument. `toset` for `rules = ["a"]` breaks other calls."""
-    failure = problem.failure
-    if problem.variable is None or is_absence(failure.site):
-        return True
-    if failure.site.failure.actual.instances:
-        return True  # No argument makes a list of the `x` in `x[*].id`, if that block has `for_each`.
-    return failure.site.recurs_in(failure.attribute.for_any_caller(caller)) is not None
+    return Reported(reported.rule, violation, severity, World.CALL, problem=problem, called_code=called_code)
 
 
 def _blame(problem: CallProblem, argument: AttributeContext) -> str:

@@ -58,6 +58,13 @@ REPAIRS = [
         "not a list",
         "values(terraform_data.a)[*].id",
     ),
+    (
+        'variable "v" { type = map(object({ id = string })) }\noutput o { value = @ }',
+        'v = { a = { id = "a" } }',
+        "var.v[*].id",
+        "not a list",
+        "values(var.v)[*].id",
+    ),
 ]
 
 
@@ -101,18 +108,22 @@ def test_a_try_that_only_hides_the_failure_is_not_suggested(splat_ls, code):
         ('v = ["a"]', "upper(var.v)"),
         ('v = ["a"]', "[terraform_data.a[0].id, terraform_data.a[1].id]"),
         ("v = { a = { id = 1 } }", "var.v[*].id"),
+        ("v = terraform_data.web", "var.v[*].id"),
     ],
 )
 def test_nothing_is_suggested_that_bends_the_module_to_a_wrong_argument(splat_ls, argument, code):
     module = 'variable "v" {}\nresource "terraform_data" "a" { count = length(var.v) }\noutput o { value = @ }'
-    splat_ls.write(files(module, argument, code))
+    splat_ls.write(
+        {**files(module, argument, code), "web.tf": 'resource "terraform_data" "web" { for_each = { a = 1 } }'}
+    )
     ran = splat_ls("check main.tf")
     assert ran.status == 1
     assert "help:" not in ran.out
 
 
-def test_an_installed_module_gets_the_repair_of_its_own_mistake(splat_ls):
-    module, argument, code, _, repair = REPAIRS[-1]
+@pytest.mark.parametrize("case", REPAIRS)
+def test_an_installed_module_gets_the_same_repair(splat_ls, case):
+    module, argument, code, _, repair = case
     record = {"Key": "m", "Source": "example/net/generic", "Version": "1.0.0", "Dir": ".terraform/modules/m"}
     splat_ls.write(
         {

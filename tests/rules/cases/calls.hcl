@@ -715,7 +715,6 @@ output "size" { value = var.on ? 1 : 0 }
 module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `module.inner.output.id` fails: `upper` takes a string, not a list
-#> There, use `[for o in var.id : upper(o)]` for the whole call
   id     = terraform_data.three[*].id
 }
 #- child/main.tf
