@@ -250,6 +250,12 @@ def test_a_named_file_that_no_module_reads_has_to_parse_unless_it_is_excluded(sp
     assert splat_ls("check envs/prod.tfvars --exclude envs").status == 0
 
 
+def test_a_listed_file_with_any_name_has_to_parse(splat_ls):
+    splat_ls.write({"main.tf": SWITCH, "on.json": "{", "data.json": "{", ".splat-ls.toml": 'var-files = ["on.json"]'})
+    assert splat_ls("check --modules on.json").status == 2
+    assert splat_ls("check --modules data.json").status == 0
+
+
 @pytest.mark.parametrize("name", ["envs/dev.tfvars", "terraform.tfvars"])
 def test_the_module_of_a_named_file_can_be_outside_the_current_folder(splat_ls, monkeypatch, name):
     splat_ls.write({"app/main.tf": SWITCH, f"app/{name}": OFF, "elsewhere/notes.txt": ""})
