@@ -121,6 +121,15 @@ def test_nothing_is_suggested_that_bends_the_module_to_a_wrong_argument(splat_ls
     assert "help:" not in ran.out
 
 
+def test_nothing_is_suggested_that_only_suits_one_environment(splat_ls):
+    environments = {"dev.tfvars": "v = { a = { id = 1 } }", "prod.tfvars": "v = [{ id = 1 }]"}
+    written = files('variable "v" {}\noutput o { value = @ }', "v = var.v", "var.v[*].id")
+    splat_ls.write({**written, "variables.tf": 'variable "v" {}', **environments})
+    ran = splat_ls("check main.tf")
+    assert ran.status == 1
+    assert "help:" not in ran.out
+
+
 @pytest.mark.parametrize("case", REPAIRS)
 def test_an_installed_module_gets_the_same_repair(splat_ls, case):
     module, argument, code, _, repair = case
@@ -136,7 +145,8 @@ def test_an_installed_module_gets_the_same_repair(splat_ls, case):
 
 
 def test_a_key_from_tfvars_is_no_correction(splat_ls):
-    splat_ls.write(files('variable "v" {}\noutput o { value = @ }', "v = var.v", "var.v.secret"))
+    module = 'variable "v" { default = { name = 1 } }\noutput o { value = @ }'  # It fails by itself, too.
+    splat_ls.write(files(module, "v = var.v", "var.v.secret"))
     splat_ls.write({"variables.tf": 'variable "v" {}', "terraform.tfvars": "v = { secrets = 1 }"})
     ran = splat_ls("check")
     assert ran.status == 1
