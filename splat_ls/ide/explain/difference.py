@@ -52,7 +52,7 @@ def _cut(outline: Outline, rows: Sequence[Outline], width: int) -> str:
         content = outline.contents[key]
         still_alike = [row for row in alike if str(row.contents.get(key)) == str(content)]
         if kept and len(still_alike) == len(alike):
-            continue  # It sets no further row apart.
+            continue  # It distinguishes no more rows than the kept entries do.
         room = width - len(_only(outline, {**kept, key: ""}))
         least_room = _MIN_ROOM if kept else _MIN_WIDTH
         if room >= min(len(str(content)), least_room):
