@@ -43,6 +43,13 @@ async function openPage(link, without = "nothing") {
 const editorOf = (opened) => opened.getByRole("textbox", { name: "Terraform code" });
 const splat = (opened, code) => opened.locator(".cm-line", { hasText: code }).locator(".splat");
 
+/** Replaces the editor's text. With Playwright's `fill`, an answer from the server can undo the selection. */
+async function setText(opened, text) {
+  await editorOf(opened).press("ControlOrMeta+A");
+  await opened.keyboard.press("Delete");
+  await opened.keyboard.insertText(text);
+}
+
 test("`npm start` only listens on loopback", async (context) => {
   const server = spawn("npm", ["start", "--silent"], { cwd: web, env: { ...process.env, NO_COLOR: "1" } });
   context.after(() => server.stdin.end()); // esbuild stops when its input ends.
@@ -82,23 +89,23 @@ test("values are listed for each iteration of a nested loop", async () => {
 });
 
 test("a splat shows the arguments as written", async () => {
-  await editorOf(page).fill('resource "a" "b" {\n  count = 2\n  port = 80 + count.index\n}\nports = a.b[*].port');
+  await setText(page, 'resource "a" "b" {\n  count = 2\n  port = 80 + count.index\n}\nports = a.b[*].port');
   await page.locator("#here h2", { hasText: "As written" }).waitFor();
   await page.locator("#here pre", { hasText: "[1] = 81" }).waitFor();
 });
 
 test("a length is shown in words", async () => {
-  await editorOf(page).fill('variable "n" { default = 2 }\nresource "a" "b" { count = var.n }\nids = a.b[*].id');
+  await setText(page, 'variable "n" { default = 2 }\nresource "a" "b" { count = var.n }\nids = a.b[*].id');
   await page.locator("#here pre", { hasText: "2 instances" }).waitFor();
 });
 
 test("a legacy splat that fails shows what it means, and what was probably meant", async () => {
-  await editorOf(page).fill('hosts = [{ nics = [{ ip = "a" }] }]\nips = local.hosts.*.nics[0].ip');
+  await setText(page, 'hosts = [{ nics = [{ ip = "a" }] }]\nips = local.hosts.*.nics[0].ip');
   await page.locator("#here", { hasText: /It means\[for o in local.hosts : o.nics\]\[0\].ipProbably meant\[for o in local.hosts : o.nics\[0\].ip\]/ }).waitFor();
 });
 
 test("attributes are completed", async () => {
-  await editorOf(page).fill('resource "aws_instance" "web" {\n  count = 2\n}\n\nlocals {\n}');
+  await setText(page, 'resource "aws_instance" "web" {\n  count = 2\n}\n\nlocals {\n}');
   await page.locator(".cm-line", { hasText: "locals {" }).click();
   await page.keyboard.press("End");
   await page.keyboard.type("\nips = aws_instance.web[*].");
@@ -106,7 +113,7 @@ test("attributes are completed", async () => {
 });
 
 test("new lines are indented", async () => {
-  await editorOf(page).fill("");
+  await setText(page, "");
   await page.keyboard.type("locals {\nids = [\n1,\n2");
   assert.equal(await editorOf(page).innerText(), "locals {\n  ids = [\n    1,\n    2\n  ]\n}");
 });
@@ -115,7 +122,7 @@ test("each example starts at something that's explained", async () => {
   const options = await page.getByLabel("Examples").locator("option:not([hidden])").allTextContents();
   assert.ok(options.length > 5);
   for (const label of options) {
-    await editorOf(page).fill("");
+    await setText(page, "");
     await page.locator("#here", { hasText: "Move the cursor to a splat" }).waitFor();
     await page.getByLabel("Examples").focus();
     await page.getByLabel("Examples").selectOption({ label });
@@ -124,7 +131,7 @@ test("each example starts at something that's explained", async () => {
 });
 
 test("a bare expression is explained and converted", async () => {
-  await editorOf(page).fill("var.list[*].id");
+  await setText(page, "var.list[*].id");
   await page.locator("#here pre", { hasText: "[for o in var.list : o.id]" }).waitFor();
   await page.getByRole("button", { name: "Convert to a for expression" }).click();
   assert.equal(await editorOf(page).innerText(), "[for o in var.list : o.id]");
@@ -132,13 +139,13 @@ test("a bare expression is explained and converted", async () => {
 
 test("a long type has an attribute on each line", async () => {
   const type = "object({ availability_zone = string, cidr_block = string, is_public = bool })";
-  await editorOf(page).fill(`variable "nets" { type = list(object({ subnet = ${type} })) }\nvar.nets[*].subnet`);
+  await setText(page, `variable "nets" { type = list(object({ subnet = ${type} })) }\nvar.nets[*].subnet`);
   const shown = page.locator("#here pre", { hasText: "availability_zone" });
   assert.match(await shown.innerText(), /^list\(object\(\{\n {2}availability_zone = string\n/);
 });
 
 test("the panel survives an answer about a line that's gone", async () => {
-  await editorOf(page).fill("\n\nvar.old[*].id");
+  await setText(page, "\n\nvar.old[*].id");
   await page.locator("#here", { hasText: "var.old" }).waitFor();
   await editorOf(page).evaluate((editor) => {
     // The first key asks for a hover, and the others delete the text before the answer can arrive.
@@ -150,28 +157,28 @@ test("the panel survives an answer about a line that's gone", async () => {
 });
 
 test("an attribute without a block is checked and fixed", async () => {
-  await editorOf(page).fill("subnet_ids = aws_subnet.private.*.id");
+  await setText(page, "subnet_ids = aws_subnet.private.*.id");
   await page.getByRole("button", { name: "aws_subnet.private[*].id" }).click();
   assert.equal(await editorOf(page).innerText(), "subnet_ids = aws_subnet.private[*].id");
 });
 
 test("a syntax error is shown until it's corrected", async () => {
-  await editorOf(page).fill('ids = ["😀" "b"]');
+  await setText(page, 'ids = ["😀" "b"]');
   await page.locator("#all", { hasText: 'Syntax error: unexpected "b"' }).waitFor();
   assert.equal(await page.locator(".cm-lintRange-error").innerText(), '"b"');
-  await editorOf(page).fill('ids = ["😀", "b"]');
+  await setText(page, 'ids = ["😀", "b"]');
   await page.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
 test("a splat that fails isn't offered as a `for` that fails", async () => {
-  await editorOf(page).fill('hosts = [{ name = "web" }]\nlocal.hosts[*].nmae');
+  await setText(page, 'hosts = [{ name = "web" }]\nlocal.hosts[*].nmae');
   await page.locator("#here", { hasText: "nmae" }).waitFor();
   assert.doesNotMatch(await page.locator("#here").innerText(), /o\.nmae/);
 });
 
 test("text from the code stays text", async () => {
   const markup = "`` ![](http://127.0.0.1/) <img src=x onerror=alert()>";
-  await editorOf(page).fill(`locals {\n  hosts = [{ id = "${markup}" }]\n  ids = local.hosts[*].id\n}`);
+  await setText(page, `locals {\n  hosts = [{ id = "${markup}" }]\n  ids = local.hosts[*].id\n}`);
   await splat(page, "ids").hover();
   await page.locator(".cm-tooltip", { hasText: markup }).waitFor();
   await splat(page, "ids").click();
@@ -180,7 +187,7 @@ test("text from the code stays text", async () => {
 });
 
 test("a link opens its text, even if a part is missing", async () => {
-  await editorOf(page).fill(HOSTS);
+  await setText(page, HOSTS);
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.getByRole("button", { name: "Copied" }).waitFor();
   const link = new URL(page.url()).hash;
@@ -202,7 +209,7 @@ test("a link from an earlier version opens", async () => {
 test("without the server, the text can still be edited and saved", async () => {
   const broken = await openPage("", "snapshot.gz");
   await broken.getByRole("button", { name: "Try again" }).waitFor();
-  await editorOf(broken).fill(HOSTS);
+  await setText(broken, HOSTS);
   await broken.waitForURL(/#text=/);
 });
 
