@@ -157,6 +157,15 @@ def test_a_comment_with_an_unknown_code_gets_one_warning(splat_ls):
     assert "`type-mismatch`" in warning
 
 
+def test_a_comment_in_an_excluded_file_gets_no_warning(splat_ls):
+    settings = 'var-files = ["prod.tfvars"]\nexclude = ["prod.tfvars"]'
+    values = f"# splat-ls: ignore[type-mismach]\n{MISFIT}"
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": values, ".splat-ls.toml": settings})
+    ran = splat_ls("check")
+    assert ran.status == 0
+    assert "type-mismach" not in ran.err
+
+
 def test_an_old_baseline_entry_at_the_type_accepts_all_misfits(splat_ls):
     entry = {"path": "main.tf", "code": "type-mismatch", "text": "type = map(object({", "count": 1}
     baseline = json.dumps({"version": 1, "findings": [entry]})
