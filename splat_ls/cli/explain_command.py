@@ -25,7 +25,7 @@ from splat_ls.ide.explain.value_table import Cell, Words, table_lines
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.deprecations import RETIRED_RULES, current_code, did_you_mean
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.rule import Rule
+from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.semantic.context import Context
@@ -73,7 +73,7 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
     findings = check_once(snippet.tree, snippet.module, Settings(), RULES)
     explanation = explain_expression(snippet.context) or Explanation()
     result = _result(Plans(snippet.context, budget=sys.maxsize), findings, has_var_file=bool(var_files))
-    for line in (*_meaning(snippet, explanation), *result, *_undeclared(snippet), *map(_report, findings)):
+    for line in (*_meaning(snippet, explanation), *result, *_undeclared(snippet, findings), *map(_report, findings)):
         click.echo(visible(line))
     return 0
 
@@ -124,7 +124,7 @@ def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) ->
     context = plans.context
     value = context.value()
     is_reported = any(finding.severity.reaches(Severity.WARNING) for finding in findings)
-    if value.error:
+    if value.error or any(finding.category is Category.NAMES for finding in findings):
         if not is_reported:
             yield _failure(context)
         return
@@ -186,14 +186,19 @@ def _failure(context: Context) -> str:
     return f"No value: {as_clause(cause)}"
 
 
-def _undeclared(snippet: Snippet) -> Iterator[str]:
-    """Yields a warning for each name that isn't defined at the level of the module."""
+def _undeclared(snippet: Snippet, findings: Sequence[Finding]) -> Iterator[str]:
+    """Yields a warning for each name that the module lacks, unless a finding reports it.
+
+    `unknown-name` leaves out a name that a generated file may declare, but here it explains why there's no value.
+    """
+    about_names = [finding for finding in findings if finding.category is Category.NAMES]
+    reported = {use.span.start for finding in about_names for use in (finding, *finding.other_uses)}
     addresses = set()
     for node, context in snippet.context.attribute.nodes(Traversal):
         root = node.source
         if not isinstance(root, Variable) or root.name in _NOT_DECLARED or context.binds(root.name):
             continue
-        if address := leading_address(node):
+        if (address := leading_address(node)) and context.span().start not in reported:
             addresses.add(address)
     folder = shown_path(os.path.dirname(snippet.path))
     for address in sorted(addresses):

@@ -1,8 +1,8 @@
-"""Finds the attribute that a misspelled name stands for."""
+"""Finds the name that a misspelled or outdated name stands for."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from splat_ls.text.span import difference
 from splat_ls.value.shown import Detail, may_show
@@ -14,9 +14,30 @@ def attribute_names(value: Value) -> Collection[str]:
     return value.names or value.known_attributes or ()
 
 
+def similar_names(written: str, names: Iterable[str]) -> list[str]:
+    """Returns the names that are one typo away from `written`, sorted."""
+    lengths = range(len(written) - 1, len(written) + 2)
+    return sorted(name for name in names if len(name) in lengths and _is_one_typo_away(written, name))
+
+
+def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
+    """Returns the closest names that only add words to `written`, only drop words, or reorder them.
+
+    For example, `report_queue` finds `nightly_report_queue`, `queue` and `queue-report`, but not `mail_queue`.
+    """
+    written_words = set(_words(written))
+    distances = {}
+    for name in names:
+        words = set(_words(name))
+        if words <= written_words or written_words <= words:
+            distances[name] = len(words ^ written_words)
+    closest = min(distances.values(), default=0)
+    return sorted(name for name, distance in distances.items() if distance == closest)
+
+
 def similar_attribute(value: Value, written: str) -> str | None:
     """Returns the attribute that's one typo away from a name. None if there are several, or they're secret."""
-    similar = [name for name in attribute_names(value) if _is_one_typo_away(written, name)]
+    similar = similar_names(written, attribute_names(value))
     if len(similar) == 1 and may_show(value, Detail.KEYS):
         return similar[0]
     return None
@@ -25,23 +46,38 @@ def similar_attribute(value: Value, written: str) -> str | None:
 def is_typo(value: Value, written: str) -> bool:
     """Returns whether a name is a misspelled attribute of a value, and not a related name."""
     known = similar_attribute(value, written)
-    if known is None:
-        return False
+    return known is not None and not _is_related(written, known)
+
+
+def is_misspelling(written: str, known: str) -> bool:
+    """Returns whether an address that's one typo away from a `known` one can hardly be meant as it's written."""
+    return not _is_related(written, known) and not _differs_in_short_word(_words(written), _words(known))
+
+
+def _words(name: str) -> list[str]:
+    return name.lower().replace("-", "_").replace(".", "_").split("_")
+
+
+def _is_related(written: str, known: str) -> bool:
+    """Returns whether two names only differ in a digit or a plural `s`, so that both may well exist."""
     edit = difference(written, known)
     changed = written[edit.span.start : edit.span.end] + edit.text
     if changed.isdecimal():
-        return False  # `ipv4_address` and `ipv6_address`
+        return True  # `ipv4_address` and `ipv6_address`
 
     ends_word = written[edit.span.end :][:1] in ("", "_")
     is_double_s = written[: edit.span.start].endswith("s")  # `addres` is a typo.
-    is_plural = changed == "s" and ends_word and not is_double_s  # `subnet_id` and `subnet_ids`
-    return not is_plural
+    return changed == "s" and ends_word and not is_double_s  # `subnet_id` and `subnet_ids`
 
 
 def is_other_short_word(value: Value, written: str) -> bool:
     """Returns whether a typo is in a word so short that the other letter may be meant."""
     known = similar_attribute(value, written) or written
-    for ours, theirs in zip(written.lower().split("_"), known.lower().split("_"), strict=False):
+    return _differs_in_short_word(written.lower().split("_"), known.lower().split("_"))
+
+
+def _differs_in_short_word(written: list[str], known: list[str]) -> bool:
+    for ours, theirs in zip(written, known, strict=False):
         if len(ours) != len(theirs) or sorted(ours) == sorted(theirs):
             continue  # `di` is a typo for `id`.
         if len(ours) <= 2:

@@ -8,6 +8,7 @@ from typing import Final
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.lint.attribute_checker import WITHOUT_FIXES, check_guarded, is_trivial
 from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.name_checker import name_findings
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings
 from splat_ls.module.module import Module
@@ -39,8 +40,9 @@ def uses_in(
 
     file_module = module.for_file(tree)
     for start, section in zip(tree.starts, tree.sections, strict=False):
-        if not touches(Span(start, start + len(section.text))):
+        if section.block is None or not touches(Span(start, start + len(section.text))):
             continue
+        yield from ((start, use) for use in name_findings(section.block, module, rules, Settings()) if use.cause)
         for placed in section.attributes():
             if touches(placed.text_span.shifted(start)) and not is_trivial(file_module, placed):
                 uses = AttributeContext(file_module, placed).cached((uses_in, *rules), find)

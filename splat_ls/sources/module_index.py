@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Final
@@ -22,7 +23,7 @@ from splat_ls.sources.declaration import (
 from splat_ls.sources.file_names import Tool, declaring_files, is_linted, is_module_file, is_override
 from splat_ls.sources.json_tree import key_span
 from splat_ls.syntax.identifiers import NAME, PART
-from splat_ls.syntax.items import PlacedAttribute, Section, attributes_in
+from splat_ls.syntax.items import Block, PlacedAttribute, Section, attributes_in
 from splat_ls.syntax.nodes import Expression
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record, replace
@@ -148,6 +149,22 @@ class ModuleIndex:
             files = [file for file in self._files.values() if address in file.by_address or file.sets_any_variable]
             self._written[address] = [declaration for file in files for declaration in file.declarations(address)]
         return self._written[address]
+
+    @cached_property
+    def redeclarations(self) -> Mapping[Block, list[Declaration]]:
+        """The declarations that repeat an earlier address, by their top-level block. Overrides are among them."""
+        counts = Counter(
+            declaration.address
+            for file in self._files.values()
+            for declared in file.by_address.values()
+            for declaration in declared
+        )
+        by_block: dict[Block, list[Declaration]] = {}
+        for address, count in counts.items():
+            if count > 1:
+                for declaration in self.written(address)[1:]:
+                    by_block.setdefault(declaration.block, []).append(declaration)
+        return by_block
 
     @cached_property
     def unreadable(self) -> list[str]:

@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import Generic, Protocol, TypeAlias, TypeVar
 from weakref import WeakKeyDictionary
 
+from splat_ls.sources.completeness import Completeness
 from splat_ls.sources.data_tree import holds_values
 from splat_ls.sources.declaration import VALUES
 from splat_ls.sources.environments import Environments, TfvarsFile
@@ -40,8 +41,15 @@ class Sources(Generic[M_co]):
     """Files are read on first use. `load` returns the module of a call, None if it's missing."""
 
     def __init__(
-        self, files: Files, load: Callable[[ModuleCall], M_co | None], tool: Tool, candidates: Candidates
+        self,
+        files: Files,
+        load: Callable[[ModuleCall], M_co | None],
+        tool: Tool,
+        candidates: Candidates,
+        *,
+        is_snippet: bool,
     ) -> None:
+        self._is_snippet = is_snippet
         self._files = files
         self._candidates = candidates
         self._load = load
@@ -51,6 +59,10 @@ class Sources(Generic[M_co]):
     @cached_property
     def index(self) -> ModuleIndex:
         return ModuleIndex(self._files(), self.tool)
+
+    @cached_property
+    def completeness(self) -> Completeness:
+        return Completeness(self.index, is_snippet=self._is_snippet)
 
     @cached_property
     def environments(self) -> Environments:
@@ -107,7 +119,7 @@ class Sources(Generic[M_co]):
         }
 
     def edited(self, files: Files) -> Sources[M_co]:
-        sources = Sources(files, self._load, self.tool, self._candidates)
+        sources = Sources(files, self._load, self.tool, self._candidates, is_snippet=self._is_snippet)
         if "index" in vars(self):
             sources.index = self.index.edited(files())
         return sources

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from splat_ls.syntax.items import Attribute
+from splat_ls.text.span import RelOffset
 
 _GAP: Final = r"(?:\s|(?:#|//)[^\n]*(?![^\n])|/\*(?:[^*]|\*(?!/))*\*/)"
 _STRING: Final = r'"[^"{\\]*"'
@@ -16,6 +16,6 @@ _LITERAL: Final = re.compile(
 )
 
 
-def is_literal(attribute: Attribute) -> bool:
+def is_literal(text: str, value_start: RelOffset) -> bool:
     """Returns whether a value is a number, keyword or plain text, a list of those, or `{}`. Comments don't matter."""
-    return _LITERAL.fullmatch(attribute.text, attribute.value_start) is not None
+    return _LITERAL.fullmatch(text, value_start) is not None

@@ -24,7 +24,7 @@ def test_baseline(splat_ls: CommandLine) -> None:
     splat_ls.write({"a.tf": "\n\n" + OLD.replace("  ids = ", "  ids  =  ")})
     assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
     splat_ls.write({"a.tf": OLD + OLD})
-    assert splat_ls("check --baseline old.json --format concise").out.startswith("a.tf:5:9: ")
+    assert splat_ls("check --baseline old.json --format concise --ignore duplicate-name").out.startswith("a.tf:5:9: ")
 
 
 def test_a_baseline_drops_deleted_files(splat_ls):
@@ -97,7 +97,7 @@ def test_an_update_neither_drops_nor_doubles_the_entries_of_a_partly_checked_fil
     splat_ls(UPDATE)
     splat_ls.write({"a.tf": OLD + OLD.replace(".id", "id")})
     assert splat_ls(UPDATE).status == 2
-    assert entries(splat_ls) == [("a.tf", "legacy-splat", 2)]
+    assert entries(splat_ls) == [("a.tf", "duplicate-name", 1), ("a.tf", "legacy-splat", 2)]
 
 
 def test_an_update_keeps_findings_below_the_level(splat_ls):

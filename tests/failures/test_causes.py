@@ -117,7 +117,19 @@ def test_cause_in_an_installed_module(tmp_path):
 
 
 def test_identical_readers():
-    assert len(findings_of({"main.tf": MODULE + PAIRS + MEMBERS + MEMBERS.replace('"member"', '"twin"')})) == 1
+    assert (
+        len(
+            findings_of(
+                {
+                    "main.tf": MODULE
+                    + PAIRS
+                    + MEMBERS
+                    + MEMBERS.replace('"member"', '"twin"').replace('"teams"', '"twins"')
+                }
+            )
+        )
+        == 1
+    )
 
 
 def test_a_variable_named_key_is_the_key():

@@ -64,7 +64,10 @@ def test_note(value, note):
 
 def test_note_points_to_the_splat_in_a_called_module():
     child = 'variable "a" {}\nlocals { ids = tolist(var.a[*].id) }\noutput "ids" { value = local.ids }\n'
-    files = {"main.tf": 'module "m" { source = "./m" }\nlocals { a = upper(module.m.ids) }\n', "m/main.tf": child}
+    files = {
+        "main.tf": 'module "m" {\nsource = "./m"\na = var.a\n}\nlocals { a = upper(module.m.ids) }\n',
+        "m/main.tf": child,
+    }
     ((_, finding),) = findings_of(files)
     ((words, origin),) = finding.notes
     path, span = locate(module_of(files), origin)

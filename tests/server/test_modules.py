@@ -121,7 +121,7 @@ def test_unsaved_tfvars_count(editor, tmp_path, name, text):
 def test_a_deleted_folder_takes_everything_with_it(editor: Editor, tmp_path: Path) -> None:
     """VS Code names the folder, but nothing in it."""
     call = 'module "m" {\n  source = "./m"\n}\nlocals {\n  x = module.m.v[*].a\n}\n'
-    out = 'variable "m" {\n  type = map(any)\n}\noutput "v" {\n  value = var.m\n}\n'
+    out = 'variable "m" {\n  type = map(any)\n  default = {}\n}\noutput "v" {\n  value = var.m\n}\n'
     write(tmp_path, {"m/out.tf": out, "m/old.tf": OLD.replace("var.m", "var.u")})
     main, new = editor.open("main.tf", call), editor.open("m/new.tf", "")
     assert main.codes == ["map-splat"]

@@ -86,7 +86,7 @@ def test_exactly_the_reported_calls_fail(tmp_path):
 
 def test_the_declared_attribute_of_a_secret_is_named():
     files = files_with("", "sensitive({ port = 1 })")
-    files["m/main.tf"] = 'variable "subnet" { type = object({ port = list(number) }) }\n'
+    files["m/main.tf"] = 'variable "on" {}\nvariable "subnet" { type = object({ port = list(number) }) }\n'
     ((_, finding),) = findings_of(files)
     assert finding.message == "`subnet` needs `port` to be a list, not a number"
 

@@ -9,7 +9,7 @@ from splat_ls.evaluate.inference import Expectation, infer
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import as_clause, as_code
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.replace import with_replaced
 from splat_ls.ide.explain.plans import Plans, first_environment
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
 from splat_ls.lint.attribute_checker import Wanted, advised_findings, check_attribute
@@ -19,6 +19,7 @@ from splat_ls.lint.rule import Category, Topic
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import Depth
 from splat_ls.rules import RULES
+from splat_ls.rules.unknown_name import unknown_names
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat, splats
@@ -50,6 +51,8 @@ class Mistake(Record):
 
 def find_mistake(context: Context) -> Mistake | None:
     """Returns the first mistake in a node, in the first environment or in one where it fails."""
+    if mistake := _undeclared_name(context):
+        return mistake
     environments = context.module.environments
     failing: list[Context] = []
     if len(environments) > 1 and isinstance(context.node, Expression):
@@ -91,6 +94,17 @@ def failures_in(context: Context) -> list[ErrorSite]:
         failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
     inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
     return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
+
+
+def _undeclared_name(context: Context) -> Mistake | None:
+    """Returns the first undeclared name in a node. The repair is the whole node, with its names corrected."""
+    inside = [name for name in unknown_names(context.placed, context.module) if context.span().contains(name.span)]
+    if not inside:
+        return None
+    fixes = filter(None, [name.menu.advice for name in inside])
+    corrections = {edit.span: edit.text for fix in fixes for edit in fix.edits}
+    repair = _as_for(context, with_replaced(context, corrections)) if corrections else None
+    return Mistake(f"Fails: {as_clause(inside[0].message)}", repair=repair)
 
 
 def _first_mistake(context: Context, *, has_advice: bool) -> Mistake | None:
@@ -154,7 +168,7 @@ def _from_finding(subject: Context, finding: Finding, *, fails: bool, has_advice
     if fails:
         sentence = f"Fails: {as_clause(sentence)}"
 
-    repair = _as_for(subject, finding.fixes[0]) if finding.fixes and has_advice else None
+    repair = _as_for(subject, finding.fixes[0].replacement) if finding.fixes and has_advice else None
     if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
         # For `x.*.nics[0].ip`, the loop shows where the index really goes.
         loop = to_for(subject.node, subject.source_text, subject.scope)
@@ -172,9 +186,8 @@ def _map_sentence(splat: Splat, *, fails: bool) -> str:
     return f"{sentence}, not a list" if splat.site.each_steps else WHOLE_MAP
 
 
-def _as_for(subject: Context, fix: Fix) -> str:
+def _as_for(subject: Context, code: str) -> str:
     """Returns the replacement of a fix, as a `for` if it's one splat in place of another."""
-    code = fix.replacement
     if not splats(subject):
         return code
     match parse_expression(code):

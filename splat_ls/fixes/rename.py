@@ -1,0 +1,36 @@
+"""Fixes that replace a wrong name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from splat_ls.fixes.fix import Applicability, Fix
+from splat_ls.text.record import Record, replace
+from splat_ls.text.span import Span, TextEdit
+
+
+class NameMenu(Record):
+    """The corrections of a name. The message shows the `advice`, and only an editor's menu shows the `guesses`."""
+
+    advice: Fix | None = None
+    guesses: tuple[Fix, ...] = ()
+
+
+def rename(written: str, span: Span, name: str) -> Fix:
+    return Fix(written, name, edits=(TextEdit(span, name),))
+
+
+def ranked(searches: Iterable[Sequence[Fix]]) -> NameMenu:
+    """Returns the menu for the results of several searches, of which the most reliable comes first.
+
+    The first search that finds exactly one name gives the advice.
+    Until then, a search that finds several names only adds guesses, because the author has to choose.
+    """
+    guesses: dict[str, Fix] = {}
+    for fixes in searches:
+        if len(fixes) == 1:
+            guesses.pop(fixes[0].replacement, None)
+            return NameMenu(advice=fixes[0], guesses=tuple(guesses.values()))
+        for fix in fixes:
+            guesses[fix.replacement] = replace(fix, applicability=Applicability.GUESS)
+    return NameMenu(guesses=tuple(guesses.values()))

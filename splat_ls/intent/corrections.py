@@ -1,0 +1,155 @@
+"""Finds the names that an undeclared reference may stand for.
+
+Several searches run, the most reliable first:
+
+    an iterator or an unused loop variable   `rules.value`           `ingress.value`
+    another prefix                           `aws_ami.base`          `data.aws_ami.base`
+    one typo                                 `var.lsit`              `var.list`
+    a forgotten name                         `data.aws_ami.id`       `data.aws_ami.base.id`
+    the only block of that type              `aws_vpc.orders`        `aws_vpc.main`
+    the same words, more or less             `module.report_queue`   `module.nightly_report_queue`
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Final
+
+from splat_ls.functions.signatures import FUNCTIONS
+from splat_ls.intent.typos import attribute_names, is_misspelling, names_with_same_words, similar_names
+from splat_ls.module.module import Module
+from splat_ls.module.resolve import iterator_names
+from splat_ls.semantic.references import blocks_of_type
+from splat_ls.semantic.undeclared import BUILT_IN_ROOTS, MISTAKEN_PREFIXES, PREFIXES, Undeclared
+from splat_ls.sources.declaration import VALUES, owner_address
+from splat_ls.syntax.nodes import children, mentions
+from splat_ls.text.record import Record
+
+_KEYWORDS: Final = ("true", "false", "null")
+
+
+class Correction(Record):
+    """The `code` to write instead of the first `length` names of a reference."""
+
+    code: str
+    length: int
+    is_evident: bool = False
+    """Whether a slip is far more likely than a declaration in a generated file."""
+
+
+def slips(undeclared: Undeclared) -> list[list[Correction]]:
+    """Returns the result of each search for a small slip, such as a typo. Only these corrections can be evident."""
+    module = undeclared.attribute.module
+    names = undeclared.reference.names[:3]
+    # Each keystroke repeats the check, and a generated name can have hundreds of uses.
+    prefixed, similar = module.cached((slips, names), partial(_near_addresses, names, module)) or ([], [])
+    searches = [_iteration_names(undeclared), prefixed, [*_similar_roots(undeclared), *similar]]
+    return [_without_cycles(found, undeclared) for found in searches]
+
+
+def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
+    """Yields the result of each search for a declaration that has a different name."""
+    if undeclared.is_bare_word:
+        yield [Correction(name, length=1) for name in _unused_loop_variables(undeclared)]
+        return
+    kind, _, written = undeclared.written.rpartition(".")
+    length = len(undeclared.names)
+    of_kind = sorted(blocks_of_type(undeclared.attribute.module, kind))
+    siblings = _without_cycles([Correction(address, length) for address in of_kind], undeclared)
+    if siblings and kind not in PREFIXES:
+        if _is_attribute_of(siblings[0].code, undeclared):
+            yield [Correction(f"{sibling.code}.{written}", length) for sibling in siblings]
+        elif len(siblings) == 1:
+            yield siblings
+    by_name = {sibling.code.rpartition(".")[2]: sibling for sibling in siblings}
+    yield [by_name[name] for name in names_with_same_words(written, by_name)]
+
+
+def is_unfinished(undeclared: Undeclared) -> bool:
+    """Returns whether more typing can make the name valid, as for `var.li` in a module with `var.list`."""
+    written = undeclared.written
+    valid = (*undeclared.attribute.module.addresses, *_roots_in_scope(undeclared), *FUNCTIONS, *PREFIXES, "for")
+    return any(name.startswith(written) for name in valid)
+
+
+def _near_addresses(names: tuple[str, ...], module: Module) -> tuple[list[Correction], list[Correction]]:
+    """Returns the addresses that have another prefix, and those that are one typo away."""
+    similar = []
+    for length in range(2, len(names) + 1):
+        written = ".".join(names[:length])
+        for address in similar_names(written, module.addresses):
+            if address.startswith(("output.", f"{VALUES}.")):
+                continue  # No expression can refer to an output or to a value in tfvars.
+            similar.append(Correction(address, length, is_evident=is_misspelling(written, address)))
+    return list(_with_other_prefix(names, module)), similar
+
+
+def _with_other_prefix(names: tuple[str, ...], module: Module) -> Iterator[Correction]:
+    # Only a missing or invalid prefix is evident, because a generated `var.env` often has a `local.env` beside it.
+    is_evident = names[0] not in PREFIXES
+    start = 1 if names[0] in (*PREFIXES, *MISTAKEN_PREFIXES) else 0
+    for length in range(start + 1, len(names) + 1):
+        for prefix in PREFIXES:
+            address = ".".join([prefix, *names[start:length]]).removeprefix("resource.")
+            if address in module.addresses:
+                yield Correction(address, length, is_evident)
+
+
+def _iteration_names(undeclared: Undeclared) -> list[Correction]:
+    """Returns the iterators or loop variables that the reference is evidently meant to read.
+
+    They come before the module's names, because people often write the collection's name for its element.
+    For example, `[for host in var.hosts : hosts.id]` means `host.id`, not `var.hosts.id`.
+    """
+    root, *steps = undeclared.reference.names
+    if root in (*PREFIXES, *MISTAKEN_PREFIXES):
+        return []
+    names = similar_names(root, _unused_loop_variables(undeclared))
+    if not names and steps[:1] in (["key"], ["value"]):
+        names = iterator_names(undeclared.attribute.placed)[::-1]
+    return [Correction(name, length=1, is_evident=True) for name in names]
+
+
+def _similar_roots(undeclared: Undeclared) -> list[Correction]:
+    """Returns the loop variables, iterators and built-in names that are one typo away: `each` for `eahc.key`."""
+    root = undeclared.names[0]
+    if root in PREFIXES:
+        return []
+    return [Correction(name, length=1, is_evident=True) for name in similar_names(root, _roots_in_scope(undeclared))]
+
+
+def _roots_in_scope(undeclared: Undeclared) -> set[str]:
+    variables = [name for loop in undeclared.reference.loops for name in loop.names]
+    return {*variables, *iterator_names(undeclared.attribute.placed), *BUILT_IN_ROOTS, *_KEYWORDS}
+
+
+def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
+    """Yields the variables that their loop never reads, innermost first: the `o` of `[for o in x : p.id]`."""
+    for loop in reversed(undeclared.reference.loops):
+        # A key has no attributes, so `p.id` can only mean the value.
+        names = [loop.value_name] if undeclared.reference.steps else loop.names
+        for name in names:
+            if name != "_" and not any(mentions(part, name) for part in children(loop)):
+                yield name
+
+
+def _is_attribute_of(address: str, undeclared: Undeclared) -> bool:
+    """Returns whether an attribute stands where a block's name belongs, as `id` does in `data.aws_ami.id`."""
+    module = undeclared.attribute.module
+    declaration = module.declaration(address)
+    if declaration is None or undeclared.attribute.takes_addresses:
+        return False
+    written, *following = undeclared.reference.names[len(undeclared.names) - 1 :]
+    # Without a provider's table, only the `id` of any block and the `outputs` of a remote state are recognized.
+    attributes = attribute_names(module.schema(declaration.block)) or ("id", "outputs")
+    # If an attribute follows, the word was meant as a name: `aws_iam_policy.policy.arn`.
+    return written in attributes and not (following and following[0] in attributes)
+
+
+def _without_cycles(corrections: list[Correction], undeclared: Undeclared) -> list[Correction]:
+    """Drops the declaration that contains the reference: `locals { env = var.env }` can't mean `local.env`."""
+    placed = undeclared.attribute.placed
+    if placed.blocks[0].type == "variable":
+        return corrections  # A `validation` refers to its own variable.
+    return [correction for correction in corrections if correction.code != owner_address(placed)]

@@ -1,0 +1,66 @@
+"""Runs the rules about names, which look up declarations instead of evaluating expressions.
+
+They run apart from the other rules, once for each top-level block:
+
+- Their findings are the same for every caller and in every environment.
+- Their fixes aren't validated. `aws_subnet.privat[*].id` is corrected even if `private` turns out to be a map.
+- The server doesn't cache their findings. Any new declaration can change their advice, so each key in the name of a
+  declaration would otherwise make the server evaluate every attribute that has an undeclared name.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from splat_ls.lint.attribute_checker import Unchecked
+from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.message import Message
+from splat_ls.lint.rule import Category, Rule
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.lint.validation.validate_fix import MAX_FIXES
+from splat_ls.module.module import Module
+from splat_ls.syntax.items import Block
+from splat_ls.syntax.tree import Tree
+
+
+def check_names(
+    tree: Tree, module: Module, rules: Sequence[Rule], settings: Settings, unchecked: list[Unchecked]
+) -> list[Placed]:
+    """Returns a finding for each use of a wrong name in a file.
+
+    A crash is added to `unchecked`, unless that has one already: a bug in the parser breaks all rules alike.
+    """
+    name_rules = [rule for rule in rules if rule.category is Category.NAMES]
+    found: list[Placed] = []
+    for section, start in tree.start_of.items():
+        if section.block is None:
+            continue
+        try:
+            found += [(start, finding) for finding in name_findings(section.block, module, name_rules, settings)]
+        except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other blocks.)
+            if not any(earlier.crash for earlier in unchecked):
+                unchecked.append(Unchecked.after_crash(start + section.block.start, error))
+    return found
+
+
+def name_findings(block: Block, module: Module, rules: Sequence[Rule], settings: Settings) -> Iterator[Finding]:
+    """Yields the findings about names in a top-level block. Offsets count from the start of its section."""
+    for rule in rules:
+        severity = settings.rules.get(rule.code, rule.severity)
+        if severity is Severity.OFF:
+            continue
+        for violation in rule.check_names(block, module):
+            menu = violation.menu
+            yield Finding(
+                rule.code,
+                severity,
+                violation.span,
+                Message(violation.message),
+                fixes=(menu.advice,) if menu.advice else (),
+                guesses=menu.guesses[:MAX_FIXES],
+                origin=violation.origin,
+                anchor=violation.anchor,
+                category=rule.category,
+                cause=violation.cause,
+                unfinished_name_end=violation.span.end if violation.is_unfinished else None,
+            )

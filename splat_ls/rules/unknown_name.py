@@ -1,0 +1,140 @@
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain
+
+from splat_ls.failures.shared_cause import SharedCause
+from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.rename import ranked, rename
+from splat_ls.functions.signatures import FUNCTIONS
+from splat_ls.intent.corrections import Correction, is_unfinished, renames, slips
+from splat_ls.intent.typos import similar_names
+from splat_ls.lint.rule import Category, NameViolation, Rule
+from splat_ls.lint.settings import Severity
+from splat_ls.module.module import Module
+from splat_ls.semantic.context import AttributeContext
+from splat_ls.semantic.undeclared import Undeclared, may_have_undeclared, resolves_names, undeclared_references
+from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.syntax.nodes import Call
+from splat_ls.text.span import Span
+from splat_ls.value.value import Tristate
+
+
+class UnknownName(Rule):
+    """Name that nothing declares.
+
+    Each variable, local, resource, data source, module and loop variable must be declared, even inside `try`:
+
+        value = var.lsit[*].id              # var.list
+        value = aws_ami.base[*].id          # data.aws_ami.base
+        value = [for o in var.list : p.id]  # o
+
+    Tools such as Terragrunt add files before a plan. So all undeclared names are only reported in a folder that has a
+    `terraform` block and lacks at most four variables. In other folders, standard input and untitled documents, only
+    evident typos, forgotten prefixes and unknown words in the body of a loop are reported.
+
+    A name is reported once in each file, and not while broken code may hide its declaration. A function is only
+    reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.
+
+    `fix` changes nothing, even with `--unsafe`. Editors offer the correction.
+    """
+
+    code = "unknown-name"
+    severity = Severity.WARNING
+    summary = "Name that nothing declares"
+    category = Category.NAMES
+    examples = """
+terraform {}
+
+variable "hosts" {
+  type = list(object({ id = string }))
+}
+
+data "aws_ami" "base" {}
+
+locals {
+  a = var.hsots[*].id              # unknown-name: var.hosts
+  b = hosts[*].id                  # unknown-name: var.hosts
+  c = aws_ami.base.id              # unknown-name: data.aws_ami.base
+  d = data.aws_ami.id              # unknown-name: data.aws_ami.base.id
+  e = var.web_hosts                # unknown-name: var.hosts
+  f = [for o in var.hosts : p.id]  # unknown-name: o
+  g = flaten(var.hosts[*].id)      # unknown-name: flatten
+  h = try(var.region, null)        # unknown-name
+  i = { hosts = var.hosts }
+  j = [for hosts in var.hosts : hosts.id]
+  k = "$${HOME}/${path.module}"
+}
+"""
+
+    def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
+        if may_have_undeclared(block, module) or not block.used_functions <= FUNCTIONS:
+            for placed in attributes_in(block):
+                yield from unknown_names(placed, module)
+
+
+def unknown_names(placed: PlacedAttribute, module: Module) -> Iterator[NameViolation]:
+    """Yields the undeclared references and the misspelled functions in an attribute."""
+    for undeclared in undeclared_references(placed, module):
+        if violation := _reference_violation(undeclared):
+            yield violation
+    for call in placed.attribute.used_names.calls:
+        # `map` is one typo from `max`, but it was a function until Terraform 0.15.
+        if call.name in FUNCTIONS or call.name == "map":
+            continue
+        if violation := _function_violation(call, AttributeContext(module, placed)):
+            yield violation
+
+
+def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
+    completeness = undeclared.attribute.module.sources.completeness
+    searches = slips(undeclared)
+    is_evident = any(correction.is_evident for found in searches for correction in found)
+    # No added file can declare a loop variable.
+    is_loop_variable = undeclared.is_bare_word and bool(undeclared.reference.loops)
+    if not (is_evident or is_loop_variable or completeness.is_whole):
+        return None
+    if not is_loop_variable and completeness.may_hide(undeclared.names[-1]):
+        return None
+
+    menu = ranked(_fixes(undeclared, found) for found in chain(searches, renames(undeclared)))
+    advice = menu.advice.replacement if menu.advice else None
+    cause = SharedCause(undeclared.written)
+    if undeclared.is_bare_word and advice:
+        # A word with two corrections is two mistakes: `o` can stand for `host` in one loop, and `disk` in the next.
+        cause = SharedCause(undeclared.written, part=(advice,))
+    return NameViolation(
+        undeclared.span(len(undeclared.names)),
+        f"`{undeclared.written}` isn't declared",
+        anchor=undeclared.attribute.placed.start,
+        menu=menu,
+        origin=advice,
+        cause=cause,
+        is_unfinished=is_unfinished(undeclared),
+    )
+
+
+def _fixes(undeclared: Undeclared, corrections: list[Correction]) -> list[Fix]:
+    return [rename(undeclared.written, undeclared.span(found.length), found.code) for found in corrections]
+
+
+def _function_violation(call: Call, attribute: AttributeContext) -> NameViolation | None:
+    """Reports a misspelled function. A name that resembles none may be a function of a newer engine."""
+    if not resolves_names(attribute):
+        return None
+    similar = similar_names(call.name, FUNCTIONS)
+    if not similar:
+        return None
+    context = attribute.context_of(call)
+    if context.guard.reach is Tristate.NO:
+        return None  # Unlike a reference, a function is only looked up when it's called: `false ? flaten(x) : []`.
+    start = context.span().start + context.text.index(call.name)  # `core::` may come first.
+    span = Span(start, start + len(call.name))
+    return NameViolation(
+        span,
+        f"There's no function `{call.name}`",
+        anchor=attribute.placed.start,
+        menu=ranked([[rename(call.name, span, name) for name in similar]]),
+        cause=SharedCause(f"{call.name}()"),
+        is_unfinished=any(name.startswith(call.name) for name in FUNCTIONS),
+    )

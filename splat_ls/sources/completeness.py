@@ -1,0 +1,56 @@
+"""Decides whether a name that a folder's files lack is really missing from the module.
+
+A declaration can be out of sight for two reasons:
+
+- A tool such as Terragrunt adds a file just before the plan. `is_whole` says whether that's unlikely.
+- The declaration is in code that doesn't parse. `may_hide` says whether that's possible.
+"""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Final
+
+from splat_ls.sources.file_names import is_module_file
+from splat_ls.sources.module_index import ModuleIndex
+
+_MAX_UNDECLARED_VARIABLES: Final = 4
+"""A folder that lacks more variables probably lacks a file. None of 139 mistakes in public commits came with more."""
+
+
+class Completeness:
+    """`is_snippet` is true for standard input and untitled documents, which can be any part of a module."""
+
+    def __init__(self, index: ModuleIndex, *, is_snippet: bool) -> None:
+        self._index = index
+        self._is_snippet = is_snippet
+        self._trees = [tree for path, tree in index.trees.items() if is_module_file(path)]
+        self._blocks = [section.block for tree in self._trees for section in tree.sections if section.block]
+
+    @cached_property
+    def is_whole(self) -> bool:
+        """Whether the folder's files are taken to be the whole module.
+
+        A whole folder has a `terraform` block, because tools that generate declarations usually generate that too.
+        In 79 public repositories, taking every folder as whole gave 1,906 false findings, and this test gave 2.
+        """
+        if self._is_snippet or not any(block.type == "terraform" for block in self._blocks):
+            return False
+        undeclared = {address for block in self._blocks for address in block.used_addresses - self._index.addresses}
+        variables = [address for address in undeclared if address.startswith("var.")]
+        return len(variables) <= _MAX_UNDECLARED_VARIABLES
+
+    def may_hide(self, name: str) -> bool:
+        """Returns whether broken code may declare a name, such as the `zones` of `var.zones`."""
+        if any(map(is_module_file, self._index.unreadable)):
+            return True
+        return any(name in code for code in self._broken_code)
+
+    @cached_property
+    def _broken_code(self) -> list[str]:
+        code = [section.text for tree in self._trees for section in tree.broken_sections]
+        for block in self._blocks:
+            if block.type == "locals":
+                # A local that doesn't parse can swallow the locals after it, as `tags = {` does.
+                code += [local.text for _, local in block.attributes if local.value is None]
+        return code

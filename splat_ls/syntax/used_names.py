@@ -1,0 +1,92 @@
+"""Finds the names that an expression needs from outside: its references and its functions.
+
+In `[for o in var.hosts : upper(o.name)]`, those are `var.hosts` and `upper`. The loop itself declares `o`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from splat_ls.syntax.nodes import (
+    Call,
+    For,
+    Node,
+    ObjectItem,
+    Step,
+    TemplateFor,
+    Traversal,
+    Variable,
+    children,
+    leading_names,
+)
+from splat_ls.text.record import Record
+from splat_ls.text.span import Span
+
+
+class Reference(Record):
+    """A name that no loop around it declares, with the steps after it: `var.hosts[0].name`."""
+
+    root: Variable
+    steps: Sequence[Step]
+    names: tuple[str, ...]
+    """The names before the first index or splat: `("var", "hosts")`."""
+    address: str
+    """The declaration that it asks for: `var.hosts`. If it has too few names for that, its first name."""
+    loops: tuple[For | TemplateFor, ...]
+    """The loops whose variables are in scope, outermost first."""
+
+    def span(self, length: int) -> Span:
+        """Returns the span of the first `length` names, counted from the start of the attribute."""
+        last = (self.root, *self.steps)[length - 1]
+        return Span(self.root.start, last.end)
+
+
+class UsedNames(Record):
+    references: list[Reference]
+    calls: list[Call]
+
+    @classmethod
+    def of(cls, expression: Node | None) -> UsedNames:
+        found = cls(references=[], calls=[])
+        if expression:
+            found._visit(expression, loops=())
+        return found
+
+    def _visit(self, node: Node, loops: tuple[For | TemplateFor, ...]) -> None:
+        inner: Sequence[Node] = ()
+        match node:
+            case Traversal(source=Variable() as root, steps=steps):
+                self._add(root, steps, loops)
+                inner = [step for step in steps if step.branches]
+            case Variable():
+                self._add(node, (), loops)
+            case ObjectItem(key=Variable()):
+                inner = [node.value]  # A bare key is a string: `{ name = 1 }`.
+            case For() | TemplateFor():
+                source, *inner = children(node)
+                self._visit(source, loops)
+                loops = (*loops, node)
+            case Call(name="convert"):
+                inner = node.arguments[:1]  # The second argument is a type: `convert(x, list(string))`.
+            case Call():
+                self.calls.append(node)
+                inner = node.arguments
+            case _:
+                inner = children(node)
+        for child in inner:
+            self._visit(child, loops)
+
+    def _add(self, root: Variable, steps: Sequence[Step], loops: tuple[For | TemplateFor, ...]) -> None:
+        if any(root.name in loop.names for loop in loops):
+            return
+        names = leading_names(root, steps)
+        address, _ = address_of(names) or (root.name, 1)
+        self.references.append(Reference(root, steps, names, address, loops))
+
+
+def address_of(names: Sequence[str]) -> tuple[str, int] | None:
+    """Returns the address that a reference begins with, and how many of its names that takes."""
+    length = 3 if names[0] in ("data", "ephemeral", "resource") else 2
+    if len(names) < length:
+        return None
+    return ".".join(names[:length]).removeprefix("resource."), length
