@@ -191,7 +191,7 @@ def _describe_step(site: ErrorSite) -> str:
         return f"{key} isn't a key of {subject}" if key else f"{subject} has no such key"
     if subject and not site.name and not short_code(step_code):
         return f"{subject} has no such {'key' if failure.actual.is_map else 'index'}"
-    is_loop_variable = at == 0 and isinstance(node.source, Variable)
+    is_loop_variable = at == 0 and isinstance(node.source, Variable) and site.context.binds(node.source.name)
     if subject and not is_loop_variable:
         return f"{subject} has no {step}"
 

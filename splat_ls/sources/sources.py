@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import Generic, Protocol, TypeAlias, TypeVar
@@ -15,6 +16,7 @@ from splat_ls.sources.file_names import Tool, is_module_file, is_override
 from splat_ls.sources.interface import Interface
 from splat_ls.sources.module_index import ModuleCall, ModuleIndex
 from splat_ls.sources.queries import ANY_EDIT
+from splat_ls.sources.template_file import TEMPLATES, TemplateFile, TemplateReader
 from splat_ls.syntax.tree import Tree
 
 Files: TypeAlias = Callable[[], Mapping[str, Tree]]
@@ -48,7 +50,10 @@ class Sources(Generic[M_co]):
         candidates: Candidates,
         *,
         is_snippet: bool,
+        templates: TemplateReader | None,
     ) -> None:
+        self._templates = templates
+        self.templates_version = templates.version if templates else 0
         self._is_snippet = is_snippet
         self._files = files
         self._candidates = candidates
@@ -81,6 +86,12 @@ class Sources(Generic[M_co]):
         declaring = {written.path for address in variables for written in self.index.written(address)}
         trees = self.index.trees.items()
         return {path: tree for path, tree in trees if path in declaring or is_override(path) or holds_values(tree)}
+
+    def template(self, path: str) -> TemplateFile | None:
+        any_file = next(filter(is_module_file, self.index.trees), None)
+        if self._templates is None or any_file is None:
+            return None
+        return self._templates.read(os.path.dirname(any_file), path)
 
     def is_in_tfvars(self, address: str) -> bool:
         """Returns whether any plan gets a value for an address such as `tfvars.zones`."""
@@ -119,7 +130,9 @@ class Sources(Generic[M_co]):
         }
 
     def edited(self, files: Files) -> Sources[M_co]:
-        sources = Sources(files, self._load, self.tool, self._candidates, is_snippet=self._is_snippet)
+        sources = Sources(
+            files, self._load, self.tool, self._candidates, is_snippet=self._is_snippet, templates=self._templates
+        )
         if "index" in vars(self):
             sources.index = self.index.edited(files())
         return sources
@@ -129,6 +142,8 @@ class Sources(Generic[M_co]):
         if older not in self._changes:
             changed = set(self.index.changed_since(older.index))
             changed.update(self._changed_calls(older))
+            if self.templates_version != older.templates_version:
+                changed.add(TEMPLATES)
             if "environments" in vars(older):  # Otherwise, nothing depends on them.
                 changed.update(self.environments.changed_since(older.environments))
             values = [address for address in changed if address.startswith(f"{VALUES}.")]

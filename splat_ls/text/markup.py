@@ -7,6 +7,8 @@ from typing import Final
 
 _INVISIBLE: Final = "[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\U000e0000-\U000e007f]"
 """Control characters, line ends, and what changes the direction of the text around it."""
+_CODE_SPAN: Final = re.compile(r"(`+)(?P<code>.+?)\1")
+_REFERENCE_OR_OPERATOR: Final = re.compile(r"[\w.\[\]*-]+|[+/%<>=!&|]{1,2}")
 
 
 def visible(text: str) -> str:
@@ -36,3 +38,8 @@ def _fence(text: str, least: int) -> str:
 def _escape(code: int) -> str:
     short = {9: r"\t", 10: r"\n", 13: r"\r"}.get(code)
     return short or (f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}")
+
+
+def with_names_only(message: str) -> str:
+    """Elides each piece of code in a message that isn't an operator or a plain reference, such as `hosts[0].ip`."""
+    return _CODE_SPAN.sub(lambda span: span[0] if _REFERENCE_OR_OPERATOR.fullmatch(span["code"]) else "`…`", message)

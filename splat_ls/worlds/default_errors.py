@@ -9,7 +9,7 @@ from splat_ls.failures.error_site import ErrorSite, error_sites
 from splat_ls.failures.type_errors import is_assertion, is_intended
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
-from splat_ls.sources.declaration import owner_address
+from splat_ls.syntax.items import attribute_key
 from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure
 from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
@@ -66,6 +66,6 @@ def recurrence_without(variables: AbstractSet[str], site: ErrorSite, module: Mod
     """Returns the failure of the same operand in a plan that only knows the types of some variables."""
     placed = site.attribute.placed
     # All failures of an attribute ask for the same inferences.
-    key = (owner_address(placed), placed.attribute, placed.blocks[1:], frozenset(variables))
+    key = (attribute_key(placed), frozenset(variables))
     failures = module.cached(key, lambda: AttributeContext(module.without_defaults(variables), placed).failures) or ()
     return next((failure for failure in failures if failure.operation == site.failure.operation), None)

@@ -5,11 +5,13 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Mapping
 from functools import cache, partial
+from types import SimpleNamespace
 
 from splat_ls.module.module import Module
 from splat_ls.sources.environments import TfvarsFile
 from splat_ls.sources.file_names import Tool, declaring_files, local_path
 from splat_ls.sources.parse_file import parse_file, parse_tfvars
+from splat_ls.sources.template_file import TemplateFile
 
 
 def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Tool.EITHER) -> Module:
@@ -20,7 +22,12 @@ def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Too
     def module_in(folder):
         paths = declaring_files((path for path in texts if posixpath.dirname(path) == folder), tool)
         trees = {path: parse_file(path, texts[path]) for path in paths}
-        return Module(lambda: trees, partial(child, folder), tool)
+        return Module(lambda: trees, partial(child, folder), tool, templates=SimpleNamespace(version=0, read=template))
+
+    @cache
+    def template(folder, path):
+        path = posixpath.normpath(posixpath.join(folder, path))
+        return TemplateFile(path, texts[path]) if path in texts else None
 
     def child(folder, call):
         relative = local_path(call.source)

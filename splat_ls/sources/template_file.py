@@ -1,0 +1,91 @@
+"""Lets the evaluator treat a template file like any other attribute.
+
+A `TemplateFile` is the attribute. The block around it is a `TemplateCall`, which stands for one call to `templatefile`.
+That block binds the template's variables to the call's second argument, much as a `dynamic` block binds its iterator.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Final, Protocol
+
+from splat_ls.syntax.items import Attribute, Block, Body, PlacedAttribute, attribute_key
+from splat_ls.syntax.nodes import (
+    Call,
+    Expression,
+    Interpolation,
+    Literal,
+    TemplateFor,
+    TemplateIf,
+    TemplatePart,
+    Variable,
+)
+from splat_ls.syntax.parser import parse_template
+from splat_ls.syntax.used_names import UsedNames
+from splat_ls.text.record import replace
+
+TEMPLATES: Final = "(templates)"
+"""The dependency that's invalidated when any template changes on disk."""
+
+
+class TemplateFile(Attribute):
+    """One saved version of a template. Offsets count from the start of the file."""
+
+    def __init__(self, path: str, text: str) -> None:
+        super().__init__(text, name="", value_start=0)
+        self.path = path
+
+    @cached_property
+    def value(self) -> Expression | None:
+        """The template without its text, because only failures matter. None if it doesn't parse."""
+        template = parse_template(self.text)
+        if template is None or len(template.parts) < 2:
+            return template
+        # One piece of text has to stay: `${ids}` alone returns a list, but a list fails next to any text.
+        text = Literal(template.end, template.end, " ")
+        return replace(template, parts=(*_without_text(template.parts), text))
+
+    @cached_property
+    def variables(self) -> Mapping[str, Variable]:
+        """The first use of each variable that a call has to pass, by name."""
+        first_uses: dict[str, Variable] = {}
+        for reference in UsedNames.of(self.value).references:
+            first_uses.setdefault(reference.root.name, reference.root)
+        return first_uses
+
+
+class TemplateReader(Protocol):
+    version: int
+    """Increases whenever a template that has been asked for changes, appears or disappears."""
+
+    def read(self, folder: str, path: str) -> TemplateFile | None:
+        """Returns the template at a path from a module's folder. None if it's missing or mustn't be read."""
+
+
+class TemplateCall(Block):
+    """Unlike other blocks, it's compared by content, so that all checks of a call share their cache entries."""
+
+    def __init__(self, caller: PlacedAttribute, call: Call, template: TemplateFile) -> None:
+        super().__init__("template", labels=(), start=0, body_start=0, body=lambda: Body([(0, template)], ()))
+        self.caller = caller
+        self.call = call
+        self.template = template
+        self._identity: Hashable = attribute_key(caller), call.start, template
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, TemplateCall) and self._identity == other._identity
+
+    def __hash__(self) -> int:
+        return hash(self._identity)
+
+
+def _without_text(parts: Sequence[TemplatePart]) -> Iterator[TemplatePart]:
+    for part in parts:
+        match part:
+            case Interpolation():
+                yield part
+            case TemplateIf(then=then, otherwise=otherwise):
+                yield replace(part, then=tuple(_without_text(then)), otherwise=tuple(_without_text(otherwise)))
+            case TemplateFor(body=body):
+                yield replace(part, body=tuple(_without_text(body)))

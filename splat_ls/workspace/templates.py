@@ -1,0 +1,87 @@
+"""Reads the templates that `templatefile` calls name, and decides which of them may be read."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from functools import cache
+from pathlib import PurePath
+from typing import Final
+
+from splat_ls.sources.file_names import is_tfvars
+from splat_ls.sources.template_file import TemplateFile
+from splat_ls.workspace.files import Unreadable, read_text
+from splat_ls.workspace.git import repository_root, unignored_names
+from splat_ls.workspace.patterns import relative_path
+
+MAX_TEMPLATE_SIZE: Final = 1_000_000
+"""In bytes. Public code has OpenAPI templates of several hundred kilobytes."""
+
+
+class Templates:
+    """The saved text of templates. `warn` is told about a template that may be read, but can't be."""
+
+    def __init__(self, warn: Callable[[str], None]) -> None:
+        self.version = 0
+        self._warn = warn
+        self._files: dict[tuple[str, str], TemplateFile | None] = {}  # By module and path.
+        self._stamps: dict[str, object] = {}  # Of each template and ignore file that `_files` depends on.
+        self._unignored_names = cache(unignored_names)  # One folder can hold hundreds of templates.
+
+    def read(self, folder: str, path: str) -> TemplateFile | None:
+        path = os.path.normpath(os.path.join(folder, path))
+        if (folder, path) not in self._files:
+            self._files[folder, path] = self._read(folder, path)
+        return self._files[folder, path]
+
+    def refresh(self) -> None:
+        """Forgets all templates if any has changed on disk."""
+        if any(_stamp(path) != stamp for path, stamp in self._stamps.items()):
+            self.version += 1
+            self._files.clear()
+            self._stamps.clear()
+            self._unignored_names.cache_clear()
+
+    def _read(self, folder: str, path: str) -> TemplateFile | None:
+        self._watch(path)
+        if not self._may_read(path, module=folder):
+            return None
+        text = read_text(path, max_size=MAX_TEMPLATE_SIZE)
+        if isinstance(text, Unreadable):
+            self._warn(f"{text}. This template isn't checked")
+            return None
+        return TemplateFile(path, text)
+
+    def _may_read(self, path: str, module: str) -> bool:
+        """The only place that decides whether a template is opened. SECURITY.md states the same rules.
+
+        The code of a pull request can name any file, and findings end up in public logs.
+        So a template has to be a file that's committed, or would be. Links are judged by their targets.
+        """
+        if not os.path.isfile(path):
+            return False
+        target = os.path.realpath(path)
+        module = os.path.realpath(module)
+        folder, name = os.path.split(target)
+        root = repository_root(module)
+        if repository_root(folder) != root or is_tfvars(name) or ".tfstate" in name:
+            return False
+        if any(part.startswith(".") and part != ".." for part in relative_path(target, module).split("/")):
+            return False
+        if root is None:
+            return PurePath(target).is_relative_to(module)
+        for parent in PurePath(target).relative_to(root).parents:
+            self._watch(os.path.join(root, parent, ".gitignore"))
+        return name in self._unignored_names(root, folder)
+
+    def _watch(self, path: str) -> None:
+        self._stamps.setdefault(path, _stamp(path))
+
+
+def _stamp(path: str) -> object:
+    """Returns a value that changes whenever a file does. None if the file doesn't exist."""
+    try:
+        status = os.stat(path)
+    except (OSError, ValueError):
+        return None
+    return status.st_size, status.st_mtime_ns, status.st_ctime_ns
