@@ -1,6 +1,6 @@
 """Puts the parse tables into the packages, so that an installed splat-ls doesn't have to build them at each start.
 
-Warns if the table of resources is old.
+Warns about provider tables whose source is old.
 """
 
 from __future__ import annotations
@@ -16,10 +16,11 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 
-def is_old(note: str, today: date) -> bool:
-    """Returns whether the table that a note describes is over half a year old."""
-    (made,) = re.findall(r"^## As of (\S+)$", note, re.MULTILINE)
-    return today - date.fromisoformat(made) > timedelta(days=183)
+def old_tables(note: str, today: date) -> list[str]:
+    """Returns the providers in the schemas' README whose source is over half a year old."""
+    limit = (today - timedelta(days=183)).strftime("%Y-%m")
+    rows = re.findall(r"^\| (\S+) \|.+\| (\d{4}-\d\d) \|$", note, re.MULTILINE)
+    return [provider for provider, month in rows if month < limit]
 
 
 class TableBuildHook(BuildHookInterface[Any]):
@@ -31,9 +32,9 @@ class TableBuildHook(BuildHookInterface[Any]):
         if version == "editable":
             return
         note = Path(self.root, "splat_ls", "schemas", "README.md")
-        if is_old(note.read_text("utf-8"), datetime.now(timezone.utc).date()):
+        if old := old_tables(note.read_text("utf-8"), datetime.now(timezone.utc).date()):
             command = "::warning::" if "GITHUB_ACTIONS" in os.environ else ""
-            self.app.display_warning(f"{command}The table of resources is over half a year old: see {note}")
+            self.app.display_warning(f"{command}Tables over half a year old (see docs/schemas.md): {', '.join(old)}")
         sys.path.insert(0, self.root)
         from splat_ls.syntax.parser import build_tables
 

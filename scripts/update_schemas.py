@@ -25,7 +25,7 @@ from splat_ls.schemas.table import TOKEN, major_of, provider_name
 SCHEMAS = Path(__file__).parents[1] / "splat_ls" / "schemas"
 
 ROW = re.compile(r"^\| (\S+/\S+) \| (.+) \| (\S+) \|$", re.MULTILINE)
-"""A provider in the README: its source, its versions, and the day when the newest was added."""
+"""A provider in the README: its source, its versions, and the month in which the newest schema was generated."""
 
 MAX_DEPTH = 4
 """Blocks that are nested deeper are `a`. Some are nested without end, such as the statements of a web ACL."""
@@ -261,7 +261,19 @@ def convert(paths: Sequence[Path], folder: Path = SCHEMAS) -> None:
             for name, resources in tables.items():
                 update_table(folder / "providers" / f"{name}.z", provider._replace(resources=resources))
             if provider.versions:
-                update_readme(folder / "README.md", provider)
+                update_readme(folder / "README.md", provider, month_of(path))
+
+
+def month_of(source: Path) -> str:
+    """Returns the month in which a source was generated, such as `2025-12`.
+
+    A wheel's own time is that of its download, so the date comes from the files inside.
+    """
+    if source.suffix != ".whl":
+        return datetime.fromtimestamp(source.stat().st_mtime, timezone.utc).strftime("%Y-%m")
+    with zipfile.ZipFile(source) as wheel:
+        year, month, *_ = max(member.date_time for member in wheel.infolist())
+    return f"{year}-{month:02}"
 
 
 def update_table(path: Path, added: Provider) -> None:
@@ -280,18 +292,18 @@ def update_table(path: Path, added: Provider) -> None:
     path.write_bytes(zlib.compress(f"{header}\n{text}".encode(), 9))
 
 
-def update_readme(path: Path, added: Provider) -> None:
-    """Rewrites a provider's row. The heading has the date of the oldest row."""
+def update_readme(path: Path, added: Provider, month: str) -> None:
+    """Rewrites a provider's row. Its date only changes if `added` has the newest version."""
     head, _, table = path.read_text("utf-8").partition("## ")
     versions = {source: listed.split(", ") for source, listed, _ in ROW.findall(table)}
     dates = {source: date for source, _, date in ROW.findall(table)}
     versions[added.source] = newest_of_each_major([*versions.get(added.source, ()), *added.versions])
     if versions[added.source][0] in added.versions:
-        dates[added.source] = str(datetime.now(timezone.utc).date())
+        dates[added.source] = month
 
     sources = sorted(versions, key=str.lower)
     rows = "".join(f"| {source} | {', '.join(versions[source])} | {dates[source]} |\n" for source in sources)
-    heading = f"## As of {min(dates.values())}\n\n| provider | versions | updated |\n|---|---|---|\n"
+    heading = "## Providers\n\n| provider | versions | source date |\n|---|---|---|\n"
     path.write_text(head + heading + rows, "utf-8")
 
 

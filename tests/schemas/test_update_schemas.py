@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import os
 import tarfile
 import zipfile
 from datetime import date
@@ -12,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from hatch_build import is_old
-from scripts.update_schemas import ROW, SCHEMAS, Provider, both, convert, providers, table_type, written
+from hatch_build import old_tables
+from scripts.update_schemas import ROW, SCHEMAS, Provider, both, convert, month_of, providers, table_type, written
 from splat_ls.schemas.table import TOKEN, major_of, table_majors
 
 SCHEMA = {
@@ -84,7 +85,8 @@ def from_wheel(folder: Path) -> Provider:
             package.addfile(member, io.BytesIO(text.encode()))
     path = folder / "cdktn_provider_example.whl"
     with zipfile.ZipFile(path, "w") as wheel:
-        wheel.writestr("cdktn_provider_example/_jsii/provider-example@1.0.0.jsii.tgz", data.getvalue())
+        name = "cdktn_provider_example/_jsii/provider-example@1.0.0.jsii.tgz"
+        wheel.writestr(zipfile.ZipInfo(name, date_time=(2020, 9, 30, 0, 0, 0)), data.getvalue())
     return next(providers(path))
 
 
@@ -121,7 +123,7 @@ def test_a_type_that_has_changed_is_anything(newer: str, older: str, result: str
 def test_an_update_keeps_older_versions_and_other_dates(tmp_path: Path, sources: tuple[str, ...]) -> None:
     (tmp_path / "providers").mkdir()
     note = tmp_path / "README.md"
-    note.write_text("## As of 2020-01-01\n\n| a/other | 1.0, 0.9 | 2020-01-01 |\n")
+    note.write_text("## Providers\n\n| a/other | 1.0, 0.9 | 2020-01 |\n")
     lock = 'provider "registry.terraform.io/someone/example" {\n  version = "1.5.0"\n}\n'
     (tmp_path / ".terraform.lock.hcl").write_text(lock)
     from_json(tmp_path)
@@ -133,8 +135,8 @@ def test_an_update_keeps_older_versions_and_other_dates(tmp_path: Path, sources:
     server = "anything=a,disk=l(size=n),name=s,options@1=(on@1=b),ports=a,rules@1=t(port@1=n),tags@1=ms"
     assert written(provider.resources["example_server"]) == server
     assert provider.versions == ["2.1.0", "1.5.0"]
-    assert "| a/other | 1.0, 0.9 | 2020-01-01 |\n| someone/example | 2.1.0, 1.5.0 |" in note.read_text()
-    assert is_old(note.read_text(), date(2021, 1, 1))
+    assert "| a/other | 1.0, 0.9 | 2020-01 |\n| someone/example | 2.1.0, 1.5.0 | 2020-09 |" in note.read_text()
+    assert old_tables(note.read_text(), date(2021, 1, 1)) == ["a/other"]
 
 
 def test_the_version_comes_from_the_lock_file(tmp_path: Path) -> None:
@@ -154,5 +156,11 @@ def test_each_table_has_the_listed_versions() -> None:
 
 def test_the_table_says_how_old_it_is() -> None:
     note = (SCHEMAS / "README.md").read_text("utf-8")
-    assert not is_old(note, date(2026, 12, 31))
-    assert is_old(note, date(2100, 1, 1))
+    assert old_tables(note, date(2020, 1, 1)) == []
+    assert old_tables(note, date(2100, 1, 1)) == [source for source, _, _ in ROW.findall(note)]
+
+
+def test_json_is_as_old_as_its_file(tmp_path: Path) -> None:
+    from_json(tmp_path)
+    os.utime(tmp_path / "schemas.json", (0, 1_600_000_000))
+    assert month_of(tmp_path / "schemas.json") == "2020-09"
