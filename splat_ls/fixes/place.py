@@ -18,12 +18,17 @@ def with_place(fix: Fix, subject: Context) -> Fix:
         return fix
     if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:
         return replace(fix, place=fix.remark, remark="")
+    has_inner_call = isinstance(subject.unwrapped.node, Call)
     for parent in reversed(subject.parents):
         code = subject.one_line_of(parent)
         if code == fix.original:
+            if isinstance(parent, Call) and has_inner_call:
+                # In `element(concat(a, b), 0)`, "the whole call" could be either.
+                return replace(fix, place=f"for the {as_code(parent.name)} call")
             return replace(fix, place=f"for the whole {_noun(parent)}")
         if len(code) > len(fix.original):
             break
+        has_inner_call = has_inner_call or isinstance(parent, Call)
     return replace(fix, place=f"instead of {as_code(fix.original)}")
 
 

@@ -466,7 +466,7 @@ resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `flatten(…)` instead of `…teams : [length(terraform_data.site)]]`
-#> manual: Use `[for o in …for team in var.teams : [length(terraform_data.site)]], 0) : upper(o)]` for the whole call
+#> manual: Use `[for o in element([for …a.site)]], 0) : upper(o)]` for the `upper` call
 
 ### `length` would count something else after `flatten`
 locals {
@@ -803,7 +803,7 @@ resource "terraform_data" "this" {
 ### A local that fails gives no instances
 locals { users = merge([for team in var.teams : { for user in team.users : user => team.name }]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
-#> unsafe: Use `…rge([for team in var.teams : { for user in team.users : user => team.name }]...)` for the whole call
+#> unsafe: Use `merge([for te… team.name }]...)` for the whole call
 resource "terraform_data" "this" { for_each = local.users }
 
 locals {

@@ -196,7 +196,7 @@ locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cid
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: With the default of `var.extra`, `…a" }, b = { cidr = "b" } }, var.extra)` is an object, not a list
 #> manual: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
 #> manual: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
-#> manual: Use `{ for k, o in …a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : k => o.cidr }` (keeps the keys)
+#> manual: Use `{ for k, o in merge({ a = {…}, var.extra) : k => o.cidr }` (keeps the keys)
 
 variable "subnets" {}
 variable "extra" { default = {} }
