@@ -11,6 +11,7 @@ from splat_ls.intent.switches import has_at_most_one
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.references import canonical, exact_address, indexed_list, whole_block
+from splat_ls.semantic.self_references import has_self, is_own_block
 from splat_ls.semantic.splats import Splat, plain_splat
 from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tuple, children, unwrap
@@ -18,6 +19,8 @@ from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tup
 
 def own_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
     """Yields the fixes that pick the element that belongs to the instance, loop or condition around a node."""
+    if has_self(context) and is_own_block(context, collection):
+        yield replace_node(context, f"self{steps}")
     module = context.module
     for iteration in iterations(context):
         if canonical(module, iteration.source.node) != canonical(module, collection):

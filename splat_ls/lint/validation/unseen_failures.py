@@ -1,0 +1,26 @@
+"""Recognizes fixes that fail in the engines, although the evaluator finds nothing wrong with them."""
+
+from __future__ import annotations
+
+from splat_ls.lint.validation.trial import Trial
+from splat_ls.semantic.self_references import has_self, self_reference_keys
+from splat_ls.sources.declaration import Repetition
+
+
+def refers_to_own_block(trial: Trial) -> bool:
+    """Returns whether a fix reads the block that it's written in, which is a cycle.
+
+    Provisioners and module calls can name one of their own instances. So there, a fix may keep the instance that the
+    author has picked: `x[0].pubic_ip` becomes `x[0].public_ip`. It may not pick an instance or read all of them,
+    because `x[count.index]` and `x[*]` make the instances wait for each other.
+    """
+    keys = set(self_reference_keys(trial.after))
+    if not keys:
+        return False
+    block = trial.before.attribute.owner
+    assert block  # The references lead to it.
+    if not has_self(trial.after) and block.block.type != "module":
+        return True
+    if block.repetition in (Repetition.SINGLE, Repetition.ENABLED):
+        return False
+    return None in keys or not keys.issubset(self_reference_keys(trial.before))
