@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from functools import cache, partial
 
+from splat_ls.failures.error_site import ErrorSite
 from splat_ls.failures.quoting import place_in_type
 from splat_ls.fixes.fix import Fix
 from splat_ls.lint.checker import comments_in
@@ -13,6 +14,7 @@ from splat_ls.lint.grouping import by_cause
 from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
+from splat_ls.lint.suppression import Suppressions
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.sources.declaration import tfvars_address
@@ -40,7 +42,7 @@ def check_tfvars(
             continue
         type_path, type_span = written_type
         at_type = comments_of(module.sources.index.trees[type_path])
-        for uses in by_cause((0, finding) for finding in _findings(value, settings, rules)):
+        for uses in by_cause((0, finding) for finding in _findings(value, settings, rules, comments_of(tree))):
             _, first = uses[0]
             offsets = [placed.start, *(use.span.start for _, use in uses)]
             if not comments_of(tree).hides(first.code, offsets) and not at_type.hides(first.code, [type_span.start]):
@@ -70,7 +72,9 @@ def _is_replaced(value: AttributeContext, path: str) -> bool:
     return path in index.trees and (last is None or last.arguments.get("value") is not value.placed.attribute)
 
 
-def _findings(value: AttributeContext, settings: Settings, rules: Sequence[Rule]) -> list[Finding]:
+def _findings(
+    value: AttributeContext, settings: Settings, rules: Sequence[Rule], comments: Suppressions
+) -> list[Finding]:
     """Returns the findings of one variable's value, in source order."""
     findings = []
     for rule in rules:
@@ -79,7 +83,12 @@ def _findings(value: AttributeContext, settings: Settings, rules: Sequence[Rule]
         for violation in rule.check_tfvars(value):
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
-            if fixes:
+            if isinstance(violation.subject, ErrorSite):
+                # A value that doesn't fit is hidden as a whole, even if only a misspelled key is underlined.
+                # So a comment at `web = {` hides the `imgae` below it, and so does a baseline entry for that object.
+                if comments.hides(rule.code, [_short_span(violation.context).start]):
+                    continue
+            elif fixes:
                 place += f".{fixes[0].replacement}"  # A baseline entry for an unused key mustn't accept a new typo.
             finding = Finding(
                 rule.code,

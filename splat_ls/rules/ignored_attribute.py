@@ -6,19 +6,16 @@ from typing import Final
 from splat_ls.failures.phrases import as_code
 from splat_ls.failures.quoting import place_in_type
 from splat_ls.failures.shared_cause import SharedCause
-from splat_ls.fixes.fix import Fix
+from splat_ls.fixes.object_keys import rename_key, undeclared_keys
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.intent.typos import similar_attribute
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, ObjectItem, Tuple, key_name
 from splat_ls.text.record import replace
-from splat_ls.text.span import TextEdit
 from splat_ls.value.convert import missing_attribute
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
-from splat_ls.value.value import unknown_value
 
 _MAX_NESTING: Final = 4
 """How many levels of lists are searched in the argument of `flatten`."""
@@ -129,10 +126,7 @@ def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant
     name = key_name(item)
     assert name is not None
     span = literal.span(item.key)
-    rename = None
-    if meant:
-        is_quoted = literal.placed.text_of(item.key).startswith('"')  # As it must be in JSON.
-        rename = Fix(name, meant, edits=(TextEdit(span, f'"{meant}"' if is_quoted else meant),))
+    rename = rename_key(literal, item, meant) if meant else None
     # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
     declared = type_.attributes or {}  # These tell the object types in one variable apart.
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
@@ -140,17 +134,11 @@ def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant
 
 
 def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
-    """Yields each item that an object type lacks, with its name and the attribute that it may be a typo for."""
+    """Yields the `undeclared_keys` whose value is silently lost."""
     assert isinstance(literal.node, Object)
-    declared = type_.attributes or {}
-    items = {key_name(item): item for item in literal.node.items}
-    unset = {name: member for name, member in declared.items() if name not in items}
-    for name, item in items.items():
-        if name is None or name in declared:
-            continue
+    for item, name, meant in undeclared_keys(literal.node, type_):
         if literal.value(item.value).is_null:
             continue  # Nothing is lost with `socket = null`.
-        meant = similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
         if meant in type_.required:
             continue  # `{ ownr = "post" }` lacks `owner`, which is a `type-mismatch`.
         yield item, name, meant

@@ -1,0 +1,31 @@
+"""Fixes for a misspelled key in an object literal that's converted to a variable's type."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.fixes.fix import Fix
+from splat_ls.intent.typos import similar_attribute
+from splat_ls.semantic.context import Context
+from splat_ls.syntax.nodes import Object, ObjectItem, key_name
+from splat_ls.text.record import replace
+from splat_ls.text.span import TextEdit
+from splat_ls.value.type import Type
+from splat_ls.value.value import unknown_value
+
+
+def undeclared_keys(literal: Object, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
+    """Yields each item that an object type lacks, with its name and the unset attribute that it may be a typo for."""
+    declared = type_.attributes or {}
+    items = {key_name(item): item for item in literal.items}
+    unset = {name: member for name, member in declared.items() if name not in items}
+    for name, item in items.items():
+        if name is not None and name not in declared:
+            yield item, name, similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
+
+
+def rename_key(literal: Context, item: ObjectItem, name: str) -> Fix:
+    """Returns the fix that renames a key. A quoted key keeps its quotes, which JSON requires."""
+    written = literal.placed.text_of(item.key)
+    new = f'"{name}"' if written.startswith('"') else name
+    return Fix(written.strip('"'), name, edits=(TextEdit(literal.span(item.key), new),))

@@ -1,0 +1,46 @@
+"""A misspelled required key in tfvars is underlined and corrected, but hidden like the object that lacks it."""
+
+import pytest
+
+from tests.cli.test_tfvars_mistakes import MODULE, findings, underlined
+
+LACKS_SIZE = "`var.queues[*]` lacks `size`"
+
+
+@pytest.mark.parametrize(
+    ("entry", "text"),
+    [
+        ("{ owner = 1, szie = 1 }", "szie"),
+        ("({ Size = null })", "Size"),
+        ("{ encryptd = true }", "{ encryptd = true }"),
+    ],
+)
+def test_what_is_underlined(splat_ls, entry, text):
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": f"queues = {{ mail = {entry} }}"})
+    assert underlined(splat_ls) == [(text, LACKS_SIZE)]
+
+
+@pytest.mark.parametrize("name", ["prod.tfvars", "prod.tfvars.json"])
+def test_the_advice_comes_from_the_type_and_is_never_applied(splat_ls, name):
+    value = '{ "mail": { "szie": 1 } }'
+    text = f'{{ "queues": {value} }}' if name.endswith("json") else f"queues = {value}"
+    splat_ls.write({"main.tf": MODULE, name: text})
+    assert underlined(splat_ls) == [('"szie"', LACKS_SIZE)]
+    assert ": use `size`" in splat_ls("check --format concise").out
+    assert "szie" not in splat_ls("check --format json").out
+    splat_ls("fix --unsafe")
+    assert splat_ls.read(name) == text
+
+
+@pytest.mark.parametrize(("line", "left"), [("queues = {", 0), ("mail = {", 0), ("szie = 1", 0), ("readers = []", 1)])
+def test_comments(splat_ls, line, left):
+    text = "queues = {\n  mail = {\n    szie = 1\n    readers = []\n  }\n}\n"
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": text.replace(line, f"{line} # splat-ls: ignore[type-mismatch]")})
+    assert len(findings(splat_ls)) == left
+
+
+def test_a_baseline_entry_for_the_object_hides_the_typo(splat_ls):
+    splat_ls.write({"main.tf": MODULE, "prod.tfvars": "queues = { mail = {} }"})
+    splat_ls("check --baseline b.json")
+    splat_ls.write({"prod.tfvars": "queues = { mail = { szie = 1 } }"})
+    assert findings(splat_ls, "--baseline b.json") == []
