@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Fix, for_update, guess, proven
+from splat_ls.fixes.nulls import null_fails_at
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.instance_keys import is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.intent.switches import has_at_most_one
@@ -88,8 +89,8 @@ def one_value_fixes(context: Context) -> Iterator[Fix | None]:
         return
     yield from own_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with the same `count`
     if has_at_most_one(splat):
-        if context.enclosing_try or context.is_in_string:
-            # The null of `one` would skip the fallback, and can't be inserted into a string.
+        if context.enclosing_try or null_fails_at(context):
+            # The null of `one` would skip the fallback of `try`, or fail next.
             yield proven(replace_node(context, f"{splat.source_code}[0]{splat.each_code}"))
         yield proven(replace_node(context, f"one({context.text})"))
     yield from likely_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with another `count`

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from splat_ls.fixes.nulls import template_uses
 from splat_ls.lint.validation.trial import Trial
 from splat_ls.semantic.self_references import has_self, self_reference_keys
 from splat_ls.sources.declaration import Repetition
+from splat_ls.syntax.nodes import Call
+from splat_ls.value.value import Tristate
 
 
 def refers_to_own_block(trial: Trial) -> bool:
@@ -24,3 +27,17 @@ def refers_to_own_block(trial: Trial) -> bool:
     if block.repetition in (Repetition.SINGLE, Repetition.ENABLED):
         return False
     return None in keys or not keys.issubset(self_reference_keys(trial.before))
+
+
+def passes_null_to_template(trial: Trial) -> bool:
+    """Returns whether `one(…)` or `try(…, null)` gives null to a template that the plan renders.
+
+    Templates insert most of their variables, which fails for null. So with `role: ${role}` in the template,
+    `{ role = one(x[*].id) }` fails whenever `{ role = x[0].id }` did.
+    """
+    after = trial.after
+    if not isinstance(after.node, Call) or after.node.name not in ("one", "try"):
+        return False
+    if not after.by_default.value().is_null:
+        return False
+    return any(use.by_default.guard.reach is not Tristate.NO for use in template_uses(after))

@@ -1,0 +1,22 @@
+"""Tells where the null of `one(…)` would only move a failure."""
+
+from __future__ import annotations
+
+from splat_ls.fixes.defaults import refuses_null
+from splat_ls.semantic.context import Context
+from splat_ls.semantic.readers import final_uses
+
+
+def template_uses(context: Context) -> list[Context]:
+    """Returns the arguments of `templatefile` and `templatestring` that a value ends up in, also through locals."""
+    return [use for use in final_uses(context) if use.consuming_function in ("templatefile", "templatestring")]
+
+
+def null_fails_at(context: Context) -> bool:
+    """Returns whether a node goes into a string, a template or a function that refuses null.
+
+    The readers of a local don't count, because they may only run if the local isn't null.
+    """
+    if context.is_in_string or refuses_null(context):
+        return True
+    return any(use.attribute.identity == context.attribute.identity for use in template_uses(context))
