@@ -5,11 +5,13 @@ from __future__ import annotations
 from splat_ls.fixes.defaults import refuses_null
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import final_uses
+from splat_ls.syntax.nodes import Conditional, Object, ObjectItem
 
 
 def template_uses(context: Context) -> list[Context]:
-    """Returns the arguments of `templatefile` and `templatestring` that a value ends up in, also through locals."""
-    return [use for use in final_uses(context) if use.consuming_function in ("templatefile", "templatestring")]
+    """Returns the objects that pass a value to a template as an attribute, also through locals."""
+    uses = final_uses(context, passes_on=_keeps_attribute)
+    return [use for use in uses if use.consuming_function in ("templatefile", "templatestring")]
 
 
 def null_fails_at(context: Context) -> bool:
@@ -20,3 +22,8 @@ def null_fails_at(context: Context) -> bool:
     if context.is_in_string or refuses_null(context):
         return True
     return any(use.attribute.identity == context.attribute.identity for use in template_uses(context))
+
+
+def _keeps_attribute(use: Context) -> bool:
+    """Returns whether a node's consumer builds or picks an object. In `concat(x.id, …)`, a list is meant instead."""
+    return isinstance(use.consumer, ObjectItem | Object | Conditional) or use.consuming_function == "merge"

@@ -36,6 +36,10 @@ locals { id = terraform_data.maybe.id }
 output "a" { value = var.on ? templatefile("a.tftpl", { id = local.id }) : "" }
 
 ### The template gets a list, or something else takes the null
+output "a" { value = templatefile("a.tftpl", { ids = concat(terraform_data.maybe.id, ["a"]) }) }
+#>                                                          ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> manual: Use `terraform_data.maybe[*].id`
+
 output "a" { value = templatefile("a.tftpl", { ids = [terraform_data.off[0].id] }) }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
 #> manual: Use `terraform_data.off[*].id` without the brackets
@@ -43,7 +47,8 @@ output "a" { value = templatefile("a.tftpl", { ids = [terraform_data.off[0].id] 
 output "a" { value = templatefile("a.tftpl", { ids = [terraform_data.maybe.id] }) }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> manual: Use `terraform_data.maybe[*].id` without the brackets
-#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> guess: Use `terraform_data.maybe[0].id` (only the first)
 
 output "a" { value = templatefile("a.tftpl", { json = jsonencode({ id = terraform_data.off[0].id }) }) }
 #>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
