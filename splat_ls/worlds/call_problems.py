@@ -12,7 +12,7 @@ from splat_ls.syntax.items import Block, attributes_in
 from splat_ls.text.record import Record
 from splat_ls.worlds.blame import culprits
 from splat_ls.worlds.call_failures import Evidence, InnerFailure, failures_in_call
-from splat_ls.worlds.value_policy import counts, placeholders
+from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
 
 
 class CallProblem(Record):
@@ -88,11 +88,33 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
         recurrence = failure.recurs_from(values)
         if not counts(failure.site, recurrence) or not evidence.accepts(recurrence):
             continue
+        if _passes_on_unmade_choice(failure, caller):
+            continue
         suspects = culprits(failure, values, child, evidence)
         if failure.is_certain:
             yield CallProblem(failure, variable=next(suspects, None))
         elif splat := next((variable for variable in suspects if variable in splats), None):
             yield CallProblem(failure, variable=splat)
+
+
+def _passes_on_unmade_choice(failure: InnerFailure, caller: Module) -> bool:
+    """Returns whether a call only fails because the caller's own alternatives are all unset.
+
+    The caller leaves the choice to its users, just as the called module does. For example, it passes
+    `cluster = var.cluster` and `pool = var.pool`, and both are null by default.
+    """
+    arguments = list(attributes_in(failure.attribute.calls[0].block))
+    unknown = placeholders(failure.site, caller, arguments)
+    variables = frozenset().union(*map(caller.variables_read, arguments))
+    deciding_values = []
+    for variable in sorted(variables - unknown):
+        value = caller.by_default.value(variable)
+        if value.data not in (None, ""):
+            continue  # It's set, and each test takes an evaluation of the call.
+        recurrence = failure.recurs_from(caller.without_defaults(unknown | {variable}))
+        if not counts(failure.site, recurrence):
+            deciding_values.append(value)
+    return is_unmade_choice(failure.site, deciding_values)
 
 
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
