@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from splat_ls.cli.formats.plain import counted
 from splat_ls.module.module import MAX_NESTED_CALLS, Module
 from splat_ls.sources.data_tree import is_unreadable
 from splat_ls.sources.file_names import module_folder
@@ -16,12 +17,15 @@ class Coverage:
         """The paths of the environments that were checked."""
         self.called: set[str] = set()
         """The folders of the modules that a checked one calls."""
+        self.unread: set[str] = set()
+        """The files that couldn't be read, or only in part."""
         self._too_large: set[str] = set()  # The folders of those with too many nested calls.
         self._uninstalled: set[str] = set()  # The sources of those that aren't installed.
 
     def add(self, module: Module) -> None:
         environments = module.sources.environments.checked_files
         self.environments.update(file.path for file in environments if not is_unreadable(file.tree))
+        self.unread.update(file.path for file in module.sources.environments.files if file not in environments)
         self._uninstalled.update(uninstalled_sources(module))
         for child in module.sources.children.values():
             folders = set(map(module_folder, child.files))
@@ -32,11 +36,14 @@ class Coverage:
     def extend(self, other: Coverage) -> None:
         self.environments |= other.environments
         self.called |= other.called
+        self.unread |= other.unread
         self._too_large |= other._too_large
         self._uninstalled |= other._uninstalled
 
     def gaps(self) -> Iterator[str]:
-        """Yields a sentence for each reason why some called modules weren't checked in full."""
+        """Yields a sentence for each reason why some files or called modules weren't checked in full."""
+        if self.unread:
+            yield f"{counted(len(self.unread), 'file')} couldn't be read in full."
         if too_large := len(self._too_large):
             modules = "1 called module has" if too_large == 1 else f"{too_large:,} called modules have"
             yield f"{modules} over {MAX_NESTED_CALLS} nested calls, which are checked without their arguments."

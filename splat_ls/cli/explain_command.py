@@ -23,7 +23,7 @@ from splat_ls.ide.explain.plans import Planned, Plans, first_environment
 from splat_ls.ide.explain.shape import planned_values, telling_value, type_of, written_type
 from splat_ls.ide.explain.value_table import Cell, Words, table_lines
 from splat_ls.lint.checker import check_once
-from splat_ls.lint.deprecations import RETIRED_RULES, current_code, did_you_mean
+from splat_ls.lint.deprecations import current_code, did_you_mean
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
@@ -57,9 +57,6 @@ _NOT_DECLARED: Final = frozenset({"path", "terraform"})
 def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple[VarFile, ...]) -> int:
     """Prints what a rule or an expression is about and returns the exit status."""
     code = current_code(subject.strip().lower())
-    if code in RETIRED_RULES:
-        click.echo(f"`{code}` has been removed. {RETIRED_RULES[code]}")
-        return 0
     if rule := next((rule for rule in RULES if rule.code == code), None):
         if code != subject.strip().lower():
             click.echo(f"`{subject}` is now called `{code}`.", err=True)

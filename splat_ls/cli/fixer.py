@@ -13,6 +13,7 @@ from splat_ls.cli.parallel import with_progress
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.report import Report
 from splat_ls.fixes.fix import Fix, compatible
+from splat_ls.rules.syntax_error import InvalidSyntax
 from splat_ls.sources.file_names import module_folder
 from splat_ls.text.record import Record
 from splat_ls.text.span import apply_edits
@@ -90,8 +91,9 @@ class Fixer:
         self._checked = {path: result for path, result in self._checked.items() if module_folder(path) not in stale}
 
     def reports(self) -> list[Report]:
-        """Returns the current findings."""
-        return self._links.merge([report for checked in self._check() for report in checked.reports])
+        """Returns the current findings. Syntax errors are among the `problems` instead."""
+        reports = [report for checked in self._check() for report in checked.reports]
+        return self._links.merge([report for report in reports if report.finding.code != InvalidSyntax.code])
 
     def problems(self) -> Problems:
         """Returns the current problems of the files."""
@@ -99,6 +101,9 @@ class Fixer:
         for checked in self._check():
             problems.extend(checked.problems)
             problems.warnings += checked.unparsed
+            for report in checked.reports:
+                if report.finding.code == InvalidSyntax.code:
+                    problems.warn(report.finding.message, report.path, report.region.start.line)
         return problems
 
     def _kind(self, report: Report) -> _Kind:

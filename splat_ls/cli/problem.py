@@ -34,6 +34,8 @@ class Problems:
         self.warnings: list[Problem] = []
         self.unreadable: list[Problem] = []
         """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
+        self.with_syntax_errors: set[str] = set()
+        """The files whose own check has named a syntax error. Their entries in `unreadable` would repeat it."""
         self.coverage = Coverage()
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
@@ -46,12 +48,14 @@ class Problems:
         self.errors += other.errors
         self.warnings += other.warnings
         self.unreadable += other.unreadable
+        self.with_syntax_errors |= other.with_syntax_errors
         self.coverage.extend(other.coverage)
 
     def by_level(self) -> list[tuple[str, Problem]]:
         """Returns each distinct problem with its level, warnings first."""
         named = {(problem.path, problem.line) for problem in self.errors + self.warnings}
         unreadable = [problem for problem in self.unreadable if (problem.path, problem.line) not in named]
+        unreadable = [problem for problem in unreadable if problem.path not in self.with_syntax_errors]
         warnings = [("warning", problem) for problem in dict.fromkeys(self.warnings + unreadable)]
         errors = [("error", problem) for problem in dict.fromkeys(self.errors)]
         return warnings + errors

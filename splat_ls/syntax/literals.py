@@ -14,6 +14,15 @@ _HEREDOC: Final = r"<<[^{]*"
 _LITERAL: Final = re.compile(
     rf"{_GAP}*(?:(?:\d+|true|false|null|\{{{_GAP}*\}}|{_STRING}|{_LIST}){_GAP}*|{_HEREDOC})", re.ASCII
 )
+_SINGLE_TOKEN: Final = re.compile(r' *(?:"[^"{\\\r\n]*"|[0-9]+|[a-z]+)')
+
+
+def surely_parses(attribute: Attribute) -> bool:
+    """Returns whether a value is just a plain string, number or word. Parsing those slows `check` by a fifth.
+
+    `is_literal` can't tell, because it also accepts `["a" "b"]`.
+    """
+    return _SINGLE_TOKEN.fullmatch(attribute.text, attribute.value_start) is not None
 
 
 def is_literal(text: str, value_start: RelOffset) -> bool:

@@ -91,11 +91,8 @@ OPEN = "locals {\n  a = [\n    x[*].a\n    b\n  ]\n}\n"
             "",
             2,
             "",
-            "error: a.tf:4: Can't parse this value, so its splats aren't checked: unexpected `b`\n",
+            "error: a.tf:4: Unexpected `b`, expected `,` or `]`. Splats in this code aren't checked\n",
             id="a splat that can't be parsed",
-        ),
-        pytest.param(
-            {"a.tf": "locals {\n  a = [1, \n}\n"}, "", 0, "No findings in 1 file.\n", "", id="other broken code"
         ),
         pytest.param(
             {"a.tf": f"# splat-ls: ignore-file[legcy-splat]\n{NEW}"},

@@ -218,7 +218,7 @@ def test_a_note_points_at_the_value_in_each_file(splat_ls):
 
 def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "dev.tfvars": ON, "prod.tfvars": ON, "broken.tfvars": "on = [", "x.tfvars": ""})
-    assert splat_ls("check").out == "No findings in 1 file and 2 environments.\n"
+    assert splat_ls("check").out == "No findings in 1 file and 2 environments. 1 file couldn't be read in full.\n"
     splat_ls.write({"dev.tfvars": OFF})
     assert splat_ls("check").out.splitlines()[-1].startswith("Checked 2 environments. 1 finding in 1 file.")
 

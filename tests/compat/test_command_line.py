@@ -29,7 +29,7 @@ from tests.cli.conftest import CommandLine
         ("check --statistics main.tf", 1, r"2  map-splat"),
         ("check --baseline new.json", 0, r"Wrote \d+ findings to new\.json"),
         ("explain dotted-splat", 0, r"\Ainvalid-splat"),
-        ("explain syntax-error", 0, r"terraform validate"),
+        ("explain syntax-error", 0, r"doesn't parse"),
         ("explain MAP-SPLAT --examples --color never", 0, r"values\("),
         ("fix --stdin-filename main.tf -", 0, r"var\.hosts\[\*\]\.id"),
         ("fix --files-from -", 0, r"Fixed"),

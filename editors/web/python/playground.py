@@ -14,7 +14,7 @@ from typing import Any
 
 from splat_ls.server.connection import Connection
 from splat_ls.syntax.lexer import INVALID, Token, lex
-from splat_ls.syntax.parser import parse_expression, unexpected_token
+from splat_ls.syntax.parser import parse_expression, why_unparsable
 from splat_ls.text.document import Document, Encoding
 
 _HEADER = re.compile(r"IDENT( IDENT| STRING)* LBRACE")
@@ -101,12 +101,8 @@ class PastedText:
         start = tokens[1].end if _is_attribute(tokens) else tokens[0].start
         if parse_expression(text, start) is not None:
             return
-        token = unexpected_token(text, start)
-        unexpected = token.text[:1] if token.type == INVALID else token.text
-        if word := unexpected.strip():
-            self._report(token, token, f"unexpected `{word}`")
-        else:
-            self._report(tokens[0], tokens[-1], "the expression is incomplete")
+        token, reason = why_unparsable(text, start)
+        self._report(token, token, reason[0].lower() + reason[1:])
 
     def _report(self, first: Token, last: Token, reason: str) -> None:
         if self.error is None:

@@ -1,0 +1,142 @@
+"""Finds the code in a file that doesn't parse, with one error for each slip.
+
+A slip inside a value ends with that value, so each broken value gets an error. But a lost bracket or quote changes how
+the following lines are read, and they fail too. So where the structure of a top-level block is broken, only the first
+error of that block counts.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from enum import Enum
+from itertools import pairwise
+from typing import Final
+
+from splat_ls.syntax.items import Block, Section
+from splat_ls.syntax.lexer import INVALID, TOO_DEEP, lex
+from splat_ls.syntax.literals import surely_parses
+from splat_ls.syntax.parser import why_unparsable
+from splat_ls.syntax.split import ATTRIBUTE, MAX_BLOCKS
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record, replace
+from splat_ls.text.span import Offset, RelOffset, Span
+
+_CONFLICT: Final = re.compile(r"<{7}(?!<)")
+
+
+class ErrorKind(Enum):
+    VALUE = "a value that doesn't parse"
+    STRUCTURE = "an unclosed block, or code that's neither an argument nor a block"
+    REPEATED = "an argument that's set twice; both values are still read"
+    UNSUPPORTED = "valid HCL that isn't read: an argument outside of any block, or code that's nested too deeply"
+
+
+class ParseError(Record):
+    kind: ErrorKind
+    span: Span
+    reason: str
+    anchor: Offset
+    """The start of the argument or block. An ignore comment there counts too."""
+    may_hide_splat: bool = False
+    """Whether the unread code has a splat, or can't even be searched for one."""
+
+
+def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[ParseError]:
+    """Yields the errors of a configuration or test file. `skip` has the starts of arguments to leave unparsed."""
+    code = tree.text.strip()
+    if "\r" in code and "\n" not in code:
+        # HCL sees a single line, so a comment at the top hides the whole file.
+        reason = "The lines of this file end in CR. Save it with LF or CRLF"
+        yield ParseError(ErrorKind.STRUCTURE, Span(0, 0), reason, anchor=0, may_hide_splat=True)
+        return
+    for errors in _by_top_level_block(tree, skip):
+        if all(error.kind is not ErrorKind.STRUCTURE for error in errors):
+            yield from errors
+            continue
+        # A repeated argument is never the cause: after a lost `}`, the arguments of two blocks are mixed.
+        first = next(error for error in errors if error.kind in (ErrorKind.VALUE, ErrorKind.STRUCTURE))
+        yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
+
+
+def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[ParseError]]:
+    """Yields the errors from each unindented block up to the next, in the order in which a parser meets them.
+
+    Sections aren't enough, because a `}` too many leaves the rest of its block in the following sections.
+    A merge conflict can span any number of blocks, so its group takes the rest of the file.
+    """
+    errors: list[ParseError] = []
+    for section, start in tree.start_of.items():
+        errors += _stray_code(section, start, section.stray, expected="a block")
+        block = section.block
+        if block is None:
+            continue
+        is_indented = section.text.endswith((" ", "\t"), 0, block.start)
+        is_in_conflict = errors and _CONFLICT.match(tree.text, errors[0].span.start)
+        if not is_indented and not is_in_conflict:
+            yield errors
+            errors = []
+        stray = _stray_code(section, start, block.body.stray, expected="`name = value` or a block")
+        errors += sorted([*stray, *_in_arguments(block, start, skip)], key=lambda error: error.span)
+        if not block.body.is_closed:
+            header = Span(block.start, block.body_start).shifted(start)
+            errors.append(ParseError(ErrorKind.STRUCTURE, header, "This block isn't closed", header.start))
+    yield errors
+
+
+def _in_arguments(
+    block: Block, section_start: Offset, skip: Collection[Offset], depth: int = 1
+) -> Iterator[ParseError]:
+    """Yields the errors in the arguments of a block, and of the blocks in it."""
+    if depth > MAX_BLOCKS:
+        header = Span(block.start, block.body_start).shifted(section_start)
+        reason = f"This block is nested more than {MAX_BLOCKS} levels deep"
+        yield ParseError(ErrorKind.UNSUPPORTED, header, reason, header.start, may_hide_splat=True)
+    names = set()
+    for offset, attribute in block.attributes:
+        start = section_start + offset
+        if start not in skip and not surely_parses(attribute) and attribute.value is None:
+            token, reason = why_unparsable(attribute.text, attribute.value_start)
+            kind = ErrorKind.UNSUPPORTED if token.type == TOO_DEEP else ErrorKind.VALUE
+            span = Span(token.start, token.end).shifted(start)
+            yield ParseError(kind, span, reason, start, may_hide_splat=_has_splat(attribute.text))
+        elif attribute.name in names:
+            reason = f"`{attribute.name}` is already set in this block"
+            yield ParseError(ErrorKind.REPEATED, attribute.name_span.shifted(start), reason, start)
+        names.add(attribute.name)
+    for inner in block.blocks:
+        yield from _in_arguments(inner, section_start, skip, depth + 1)
+
+
+def _stray_code(section: Section, start: Offset, stray: Sequence[RelOffset], expected: str) -> Iterator[ParseError]:
+    """Yields an error for each piece of code that belongs to no argument, such as `count: 2`."""
+    if not stray:
+        return
+    starts = sorted([*stray, *(placed.start for placed in section.attributes())])
+    end_of = dict(pairwise([*starts, len(section.text)]))
+    for offset in stray:
+        code = section.text[offset : end_of[offset]]
+        kind = ErrorKind.STRUCTURE
+        if ATTRIBUTE.match(code):
+            kind = ErrorKind.UNSUPPORTED
+            reason = "This argument isn't inside a block"
+        elif _CONFLICT.match(code):
+            reason = "Unresolved merge conflict"
+        elif code.startswith("}"):
+            reason = "This `}` has no matching `{`"
+        else:
+            reason = f"Expected {expected}"
+        first_line = code.partition("\n")[0].rstrip()
+        span = Span(offset, offset + len(first_line)).shifted(start)
+        yield ParseError(kind, span, reason, span.start, may_hide_splat=_has_splat(code))
+
+
+def _has_splat(code: str) -> bool:
+    """Returns whether there's a `.*` or `[*` that isn't part of a string or comment."""
+    previous = INVALID
+    for token in lex(code, lenient=True):
+        is_unclosed = previous == "LBRACK" and token.text == "*"
+        if is_unclosed or token.type in ("FULL_SPLAT", "LEGACY_SPLAT", "MISSPELT_SPLAT"):
+            return True
+        previous = token.type
+    return False

@@ -1,0 +1,81 @@
+"""`check` fails on code that doesn't parse, with an ordinary finding."""
+
+import pytest
+
+BROKEN = "locals {\n  a = [\n    for o in [] o.id\n  ]\n}\n"
+STRAY = "locals {\n  a: 1\n}\n"
+UNREAD = "1 file couldn't be read in full.\n"
+
+
+def test_the_finding_is_among_the_others(splat_ls):
+    splat_ls.write({"main.tf": BROKEN + "locals {\n  b = local.a.0\n}\n"})
+    ran = splat_ls("check --format concise")
+    first, second, _ = ran.out.splitlines()
+    assert first == "main.tf:3:17: error[syntax-error]: Unexpected `o`, expected `:`"
+    assert "legacy-index" in second
+    assert ran.out.endswith(UNREAD)
+    assert (ran.status, ran.err) == (1, "")
+
+
+@pytest.mark.parametrize("output_format", ["full", "json", "sarif", "github", "gitlab"])
+def test_each_format_has_the_error_without_a_warning(splat_ls, output_format):
+    splat_ls.write({"main.tf": STRAY, "other.tf": ""})
+    ran = splat_ls(f"check --format {output_format}")
+    assert ran.status == 1
+    assert "Expected `name" in ran.out
+    assert "main.tf" not in ran.err
+
+
+@pytest.mark.parametrize(
+    ("options", "files"),
+    [
+        ("--ignore syntax-error", {}),
+        ("", {".splat-ls.toml": 'rules.syntax-error = "off"'}),
+        ("", {"main.tf": "# splat-ls: ignore-file[syntax-error]\n" + BROKEN}),
+        ("", {"main.tf": BROKEN.replace("[\n", "[ # splat-ls: ignore\n")}),
+    ],
+)
+def test_the_summary_admits_a_hidden_error(splat_ls, options, files):
+    splat_ls.write({"main.tf": BROKEN, **files})
+    ran = splat_ls(f"check {options}")
+    assert (ran.status, ran.out, ran.err) == (0, f"No findings in 1 file. {UNREAD}", "")
+
+
+def test_a_baseline_accepts_only_the_old_error(splat_ls):
+    splat_ls.write({"main.tf": BROKEN})
+    splat_ls("check --baseline b.json")
+    assert splat_ls("check --baseline b.json").status == 0
+    splat_ls.write({"main.tf": STRAY + BROKEN})
+    assert "1 finding in 1 file" in splat_ls("check --baseline b.json").out
+
+
+@pytest.mark.parametrize("command", ["fix", "check --select legacy-splat"])
+def test_only_a_warning(splat_ls, command):
+    splat_ls.write({"main.tf": BROKEN})
+    ran = splat_ls(command)
+    assert (ran.status, ran.err) == (0, "warning: main.tf:3: Unexpected `o`, expected `:`\n")
+    assert "syntax-error" not in ran.out
+
+
+@pytest.mark.parametrize("files", [{"main.tf": "locals {\n  a: [\n    x[*].id]\n}\n"}, {"override.tf": STRAY}])
+@pytest.mark.parametrize("options", ["", "--ignore syntax-error", "--select legacy-splat"])
+def test_an_error_with_status_2_is_named_once(splat_ls, files, options):
+    splat_ls.write(files)
+    ran = splat_ls(f"check {options}")
+    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+
+
+def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):
+    splat_ls.write({"main.tf": STRAY, "other.tf": ""})
+    ran = splat_ls("check other.tf")
+    assert (ran.status, ran.err) == (0, "warning: main.tf:2: Expected `name = value` or a block\n")
+
+
+@pytest.mark.parametrize("snippet", ["a = 1\n", "a { b { c = 1 } }\n", "a {\nb = " + "[" * 101 + "]" * 101 + "\n}"])
+def test_snippets_pass(splat_ls, snippet):
+    assert splat_ls("check -", snippet).status == 0
+
+
+def test_a_file_with_a_repeated_argument_is_read_in_full(splat_ls):
+    ran = splat_ls("check -", 'output "a" {\n  value = 1\n  value = 2\n}\n')
+    assert ran.out.endswith("1 finding in 1 file.\n")

@@ -1,0 +1,49 @@
+"""Mutates valid files, and compares their syntax errors with what the engine's `fmt` refuses."""
+
+import os
+import random
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from splat_ls.syntax.parse_errors import ErrorKind, parse_errors
+from splat_ls.syntax.tree import Tree
+from tests.support.engine import SEED, binary
+
+ROOT = Path(__file__).parents[2]
+VALID = sorted(
+    path for folder in ("docs/shop", "tests/examples", "editors/web/examples") for path in (ROOT / folder).glob("*.tf")
+)
+INSERTED = [*'{}[]()",.:=?#$\\ \n', "=>", "${", "/* a */", "for "]
+
+
+def mutated(text, rng):
+    """Drops, doubles or inserts a little text, at a punctuation mark or a whole line."""
+    start, end = rng.choice(list(re.finditer(rng.choice([r"[^\w ]", r".*\n"]), text))).span()
+    old = text[start:end]
+    return text[:start] + rng.choice(["", old * 2, rng.choice(INSERTED) + old]) + text[end:]
+
+
+def refused_files(folder):
+    command = [binary(), "fmt", "-no-color", "-write=false"]
+    environment = {**os.environ, "CHECKPOINT_DISABLE": "1"}
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=False)
+    return set(re.findall(r"on (\d+\.tf) line", done.stderr))
+
+
+@pytest.mark.engine
+def test_only_what_fmt_refuses_is_a_syntax_error(tmp_path):
+    rng = random.Random(SEED)
+    reported = set()
+    for number in range(1_000):
+        text = mutated(rng.choice(VALID).read_text("utf-8"), rng)
+        (tmp_path / f"{number}.tf").write_text(text, "utf-8")
+        if any(error.kind is not ErrorKind.UNSUPPORTED for error in parse_errors(Tree.of(text))):
+            reported.add(f"{number}.tf")
+
+    refused = refused_files(tmp_path)
+    assert reported - refused == set()
+    assert 300 < len(refused) < 900
+    assert len(reported) > 0.85 * len(refused)  # Unlike the engines, we allow any line breaks around a block's braces.
