@@ -70,6 +70,15 @@ def test_a_pipe_reaches_every_process(splat_ls, text):
     assert (ran.stdout, ran.stderr) == ("No findings in 100 files.\n", "")
 
 
+@pytest.mark.parametrize(
+    "value", ["{ a = null }", "{ for k, v in [1] : k => v }", '"%{ for a in [1] }${a}%{ endfor }"', '"$${a}"']
+)
+def test_names_that_are_not_references(splat_ls, value):
+    splat_ls.write({"main.tf": 'variable "v" {}', "a.tfvars": f"v = {value}"})
+    ran = splat_ls("check a.tfvars")
+    assert (ran.status, ran.err) == (0, "")
+
+
 def test_the_name_of_a_file_stays_on_its_line(splat_ls):
     assert "\n::error" not in splat_ls("check --var-file 'a\n::error::b'").err
 
@@ -115,6 +124,12 @@ def test_an_invalid_file_is_an_error(splat_ls, command, name, cause):
         ("a.tfvars", "on = true\non = false", "2: This variable is already set"),
         ("a.tfvars", "on = yes", "1: References aren't allowed"),
         ("a.tfvars", "domain = example.com", "1: References aren't allowed"),
+        ("a.tfvars", 'zones = [\n"a",\nb]', "3: References aren't allowed"),
+        ("a.tfvars", 'tags = { a = "${var.x}-a" }', "1: References aren't allowed"),
+        ("a.tfvars", "tags = { (a) = 1 }", "1: References aren't allowed"),
+        ("a.tfvars", "zones = [for a in [1] : b]", "1: References aren't allowed"),
+        ("a.tfvars", "zones = [for a in a : a]", "1: References aren't allowed"),
+        ("a.tfvars", 'zones = [upper("a")]', "1: Function calls aren't allowed"),
         ("a.json", '{\n"on": yes}', "2: Invalid JSON"),
         ("a.json", "[]", "1: Expected a JSON object"),
     ],
