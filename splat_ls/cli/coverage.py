@@ -19,6 +19,8 @@ class Coverage:
         """The folders of the modules that a checked one calls."""
         self.unread: set[str] = set()
         """The files that couldn't be read, or only in part."""
+        self.without_module: set[str] = set()
+        """The tfvars files in the checked folders that belong to no module. Only the main process finds any."""
         self._too_large: set[str] = set()  # The folders of those with too many nested calls.
         self._uninstalled: set[str] = set()  # The sources of those that aren't installed.
 
@@ -44,6 +46,10 @@ class Coverage:
         """Yields a sentence for each reason why some files or called modules weren't checked in full."""
         if self.unread:
             yield f"{counted(len(self.unread), 'file')} couldn't be read in full."
+        if len(self.without_module) == 1:
+            yield "1 tfvars file belongs to no module: check it with `--var-file`."
+        elif self.without_module:
+            yield f"{len(self.without_module):,} tfvars files belong to no module: check them with `--var-file`."
         if too_large := len(self._too_large):
             modules = "1 called module has" if too_large == 1 else f"{too_large:,} called modules have"
             yield f"{modules} over {MAX_NESTED_CALLS} nested calls, which are checked without their arguments."

@@ -223,6 +223,37 @@ def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
     assert splat_ls("check").out.splitlines()[-1].startswith("Checked 2 environments. 1 finding in 1 file.")
 
 
+@pytest.mark.parametrize(("values", "status"), [(OFF, 1), ("on = [", 2)])
+def test_a_folder_of_environments_stands_for_its_files(splat_ls, values, status):
+    splat_ls.write({"main.tf": SWITCH, "envs/dev.tfvars": values})
+    assert splat_ls("check envs") == splat_ls("check envs/dev.tfvars")
+    assert splat_ls("check envs").status == status
+
+
+@pytest.mark.parametrize(
+    ("options", "files", "sentence"),
+    [
+        ("", {}, "1 tfvars file belongs to no module: check it with `--var-file`."),
+        ("", {"b.tfvars": "on = ["}, "2 tfvars files belong to no module: check them with `--var-file`."),
+        ("app", {}, ""),
+        ("--exclude envs", {"app/tests/b.tfvars": ON}, ""),
+        ("--var-file envs/a.tfvars", {}, ""),
+        ("", {".splat-ls.toml": 'var-files = ["../envs/a.tfvars"]'}, ""),
+    ],
+)
+def test_the_summary_counts_tfvars_without_a_module(splat_ls, options, files, sentence):
+    splat_ls.write({"app/main.tf": 'variable "on" {}', "envs/a.tfvars": ON, **files})
+    ran = splat_ls(f"check {options}")
+    assert (ran.status, ran.out.strip()) == (0, f"No findings in 1 file. {sentence}".strip())
+
+
+def test_a_link_gives_tfvars_a_module(splat_ls):
+    splat_ls.write({"app/main.tf": 'variable "on" {}', "envs/a.tfvars": ON})
+    assert "--var-file" in splat_ls("check envs").err
+    (splat_ls.folder / "app/terraform.tfvars").symlink_to("../envs/a.tfvars")
+    assert splat_ls("check envs").out == splat_ls("check").out == "No findings in 1 file.\n"
+
+
 def test_a_named_environment_stands_for_its_module(splat_ls):
     splat_ls.write({**STAGES, "legacy.tf": 'output "ids" { value = terraform_data.a.*.id }', "tests/a.tfvars": OFF})
     assert findings(splat_ls, "envs/prod.tfvars") == findings(splat_ls) != []
