@@ -45,6 +45,16 @@ def sets_variables(path: str) -> bool:
     return bool(_VALUES.search(os.path.basename(path)))
 
 
+def is_unnamed_pipe(path: str) -> bool:
+    """Returns whether a path is standard input, or what a shell passes for `<(…)`, such as `/dev/fd/63`."""
+    return path.startswith(("/dev/stdin", "/dev/fd/", "/proc/self/fd/"))
+
+
+def short_name(path: str) -> str:
+    """Returns what a message calls a file, without its folder."""
+    return "the piped file" if is_unnamed_pipe(path) else os.path.basename(path)
+
+
 def is_lock_file(path: str) -> bool:
     return os.path.basename(path) == LOCK_FILE
 

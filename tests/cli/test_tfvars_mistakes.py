@@ -125,7 +125,22 @@ def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
     os.close(writer)
     found = underlined(splat_ls, f"--var-file /dev/fd/{reader}")
     os.close(reader)
-    assert found == [("type", f"With {reader}, `var.queues[*].readers` takes a list, not a string")]
+    assert found == [("type", "With the piped file, `var.queues[*].readers` takes a list, not a string")]
+
+
+@pytest.mark.parametrize(
+    ("values", "words"), [(b"v = { sise = 1 }", ": use `size`"), (b"v = null", "With the piped file, this fails")]
+)
+def test_a_pipe_keeps_its_correction_and_is_never_a_location(splat_ls, values, words):
+    variable = 'variable "v" { type = object({ size = optional(number) }) }\n'
+    splat_ls.write({"main.tf": variable + 'output "o" { value = var.v.size }'})
+    reader, writer = os.pipe()
+    os.write(writer, values)
+    os.close(writer)
+    ran = splat_ls(f"check --var-file /dev/fd/{reader}")
+    os.close(reader)
+    assert words in ran.out
+    assert "dev/fd" not in ran.out
 
 
 @pytest.mark.parametrize(
