@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Iterable, Sequence
 
 import click
@@ -23,6 +24,7 @@ from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
 from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
+from splat_ls.sources.file_names import is_unnamed_pipe
 from splat_ls.text.markup import visible
 
 
@@ -64,7 +66,13 @@ def check_command(options: CheckOptions) -> int:
     # After an error, "No findings" would mislead.
     if last_line is None and (reports or not linter.problems.errors):
         file_count = len(files + caller_files)
-        last_line = summary(reports, file_count, len(coverage.environments), has_baseline=options.baseline is not None)
+        last_line = summary(
+            reports,
+            file_count,
+            len(coverage.environments),
+            has_baseline=options.baseline is not None,
+            fix_command=_fix_command(options),
+        )
         if not options.var_files and (hint := var_file_hint(reports, coverage.called)):
             last_line += f" {hint}"
     if last_line:
@@ -80,6 +88,20 @@ def check_command(options: CheckOptions) -> int:
         return 2
     fails = any(report.finding.severity.reaches(Severity(options.fail_level)) for report in reports)
     return 1 if fails and not options.exit_zero else 0
+
+
+def _fix_command(options: CheckOptions) -> str:
+    """Returns a `fix` command with the rules, settings and variables of this check, to get the same findings."""
+    words = ["splat-ls", "fix"]
+    if options.select:
+        words += ["--select", ",".join(options.select)]
+    if options.ignore:
+        words += ["--ignore", ",".join(options.ignore)]
+    if options.config:
+        words += ["--config", shown_path(options.config)]
+    for var_file in options.var_files:
+        words += ["--var-file", "FILE" if is_unnamed_pipe(var_file.path) else shown_path(var_file.path)]
+    return shlex.join(words)
 
 
 def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:

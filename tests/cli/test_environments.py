@@ -407,7 +407,7 @@ def test_the_summary_says_once_that_a_var_file_may_help(splat_ls, files, options
     splat_ls.write(files)
     ran = splat_ls(f"check {options}")
     assert ran.status == 1
-    assert ran.out.count("--var-file") == ran.out.splitlines()[-1].count("--var-file") == int(has_hint)
+    assert ran.out.count("`--var-file`") == ran.out.splitlines()[-1].count("--var-file") == int(has_hint)
 
 
 def test_explain_names_the_file_with_which_there_is_no_value(splat_ls):

@@ -126,6 +126,32 @@ def test_fix_does_what_check_announces(splat_ls: CommandLine, rule: Rule) -> Non
     assert summary.split(". ")[1:] == announced(safe, unsafe, int(summary.split()[0].replace("No", "0")))
 
 
+@pytest.mark.parametrize(
+    "options",
+    [
+        "--select fails-when-off",
+        "--config 'my rules.toml'",
+        "--var-file .off.tfvars",
+        "--ignore legacy-index",
+        "--level hint",
+    ],
+)
+def test_the_recommended_command_fixes_as_many_as_announced(splat_ls, options):
+    module = """
+variable "on" { default = true }
+resource "terraform_data" "a" { count = var.on ? 1 : 0 }
+output "a" { value = terraform_data.a[0].id }
+output "b" { value = terraform_data.a.*.id }
+output "c" { value = split("-", "a-b").0 }
+"""
+    splat_ls.write({"main.tf": module, "my rules.toml": 'rules.fails-when-off = "error"', ".off.tfvars": "on = false"})
+    summary = splat_ls(f"check {options}").out.splitlines()[-1]
+    advice = re.search(r"(\d) findings? .* (\w+) can be fixed with `splat-ls fix(.*?)`(?:, (\d) more)?", summary)
+    total, count, arguments, more = advice.groups(default="0")
+    assert fixed_by(splat_ls, arguments) == int(count if count.isdigit() else total)
+    assert fixed_by(splat_ls, f"{arguments} --unsafe") == int(more)
+
+
 def fixed_by(splat_ls: CommandLine, options: str) -> int:
     fixed = re.search(r"^Fixed (\d+)", splat_ls(f"fix {options}").out, re.MULTILINE)
     return int(fixed[1]) if fixed else 0

@@ -10,6 +10,7 @@ from unicodedata import combining, east_asian_width
 from click import style
 
 from splat_ls.cli.report import BYTE_ORDER_MARK, Report, escape_log_commands
+from splat_ls.lint.settings import Severity
 from splat_ls.sources.file_names import module_folder
 from splat_ls.text.markup import visible
 
@@ -53,28 +54,30 @@ def statistics(reports: Sequence[Report]) -> Iterator[str]:
         yield f"{count:>{width}}  {code}"
 
 
-def summary(reports: Sequence[Report], files: int, environments: int, *, has_baseline: bool) -> str:
+def summary(reports: Sequence[Report], files: int, environments: int, *, has_baseline: bool, fix_command: str) -> str:
     """Returns what was checked, how many findings there are, and how to fix them."""
     if not reports:
         nothing = "No new findings" if has_baseline else "No findings"
         and_environments = f" and {counted(environments, 'environment')}" if environments else ""
         return f"{nothing} in {counted(files, 'file')}{and_environments}."
     checked = f"Checked {counted(environments, 'environment')}. " if environments else ""
-    return checked + _found(reports)
+    return checked + _found(reports, fix_command)
 
 
-def _found(reports: Sequence[Report]) -> str:
+def _found(reports: Sequence[Report], fix_command: str) -> str:
     total = len(reports)
     paths = {report.path for report in reports}
     found = f"{counted(total, 'finding')} in {counted(len(paths), 'file')}."
-    safe = sum(report.finding.safe_fix is not None for report in reports)
-    unsafe = sum(report.finding.best_fix is not None for report in reports) - safe
+    # `check --level hint` shows hints, but `fix` never works on them.
+    findings = [report.finding for report in reports if report.finding.severity is not Severity.HINT]
+    safe = sum(finding.safe_fix is not None for finding in findings)
+    unsafe = sum(finding.best_fix is not None for finding in findings) - safe
     if safe and unsafe:
-        return f"{found} {safe} can be fixed with `splat-ls fix`, {unsafe} more with `--unsafe`."
+        return f"{found} {safe} can be fixed with `{fix_command}`, {unsafe} more with `--unsafe`."
     if safe:
-        return f"{found} {subject(safe, total)} can be fixed with `splat-ls fix`."
+        return f"{found} {subject(safe, total)} can be fixed with `{fix_command}`."
     if unsafe:
-        return f"{found} {subject(unsafe, total)} can be fixed with `splat-ls fix --unsafe`."
+        return f"{found} {subject(unsafe, total)} can be fixed with `{fix_command} --unsafe`."
     return found
 
 
