@@ -106,7 +106,16 @@ def _fix_command(options: CheckOptions) -> str:
 
 def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
-    return links.merge(check_files(linter, links.files, jobs))
+    reports = check_files(linter, links.files, jobs)
+
+    # A folder that only holds the targets of links is no module, so its tfvars are only read if they're linked too.
+    # For example, each module links `envs/variables.tf`, and the pipeline passes `envs/prod.tfvars`.
+    coverage = linter.problems.coverage
+    checked = set(map(os.path.realpath, coverage.environments))
+    for target in set(files).difference(links.files):
+        tfvars = linter.workspace.environment_files(os.path.dirname(target))
+        coverage.without_module.update(file for file in tfvars if os.path.realpath(file) not in checked)
+    return links.merge(reports)
 
 
 def _apply_baseline(

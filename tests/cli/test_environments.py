@@ -247,6 +247,15 @@ def test_the_summary_counts_tfvars_without_a_module(splat_ls, options, files, se
     assert (ran.status, ran.out.strip()) == (0, f"No findings in 1 file. {sentence}".strip())
 
 
+def test_tfvars_beside_shared_declarations_have_no_module(splat_ls):
+    splat_ls.write({"app/main.tf": "", "envs/variables.tf": 'variable "on" {}', "envs/a.tfvars": ON})
+    (splat_ls.folder / "app/variables.tf").symlink_to("../envs/variables.tf")
+    assert "1 tfvars file belongs to no module" in splat_ls("check").out
+    assert "no module" not in splat_ls("check --var-file envs/a.tfvars").out
+    (splat_ls.folder / "app/a.tfvars").symlink_to("../envs/a.tfvars")
+    assert "no module" not in splat_ls("check").out
+
+
 def test_a_link_gives_tfvars_a_module(splat_ls):
     splat_ls.write({"app/main.tf": 'variable "on" {}', "envs/a.tfvars": ON})
     assert "--var-file" in splat_ls("check envs").err
@@ -407,7 +416,7 @@ def test_the_summary_says_once_that_a_var_file_may_help(splat_ls, files, options
     splat_ls.write(files)
     ran = splat_ls(f"check {options}")
     assert ran.status == 1
-    assert ran.out.count("`--var-file`") == ran.out.splitlines()[-1].count("--var-file") == int(has_hint)
+    assert ran.out.count("`--var-file`") == ran.out.splitlines()[-1].count("`--var-file`") == int(has_hint)
 
 
 def test_explain_names_the_file_with_which_there_is_no_value(splat_ls):
