@@ -29,6 +29,8 @@ def findings(text: str) -> list[tuple[int, str]]:
     ("text", "expected"),
     [
         ("", []),
+("value = 1\nvalue = [for o in var.a : p.id]", [(1, "unknown-name")]),
+('variable "a" {}\nvariable "a" {}', [(1, "duplicate-name")]),
         ("var.a.*.id # A comment.", [(0, "legacy-splat")]),
         ("var.a.[*]", [(0, "invalid-splat")]),
         ("a = 1\n\nb = {\n  c = var.a.*.id\n}\nvar.a.0\n", [(3, "legacy-splat"), (5, "legacy-index")]),
@@ -46,13 +48,14 @@ def test_fragments(text, expected):
 @pytest.mark.parametrize(
     ("text", "line", "reason"),
     [
-        ("var.a[*].", 0, "the expression is incomplete"),
-        ('a = "b\nc = 1', 0, "the expression is incomplete"),
-        ("locals {\n  a = [\n    1\n    2\n  ]\n}", 3, "unexpected `2`"),
-        ("locals {\n  a = [1\n}", 1, "the expression is incomplete"),
+        ("var.a[*].", 0, "the expression is incomplete, expected a name"),
+        ('a = "b\nc = 1', 0, 'the expression is incomplete, expected `"`'),
+        ("locals {\n  a = [\n    1\n    2\n  ]\n}", 3, "unexpected `2`, expected `,` or `]`"),
+        ("locals {\n  a = [1\n}", 1, "the expression is incomplete, expected `,` or `]`"),
         ("locals {\n  a\n}", 1, "expected `name = value` or a block"),
         ("locals {\n  a = 1\n", 0, "this block isn't closed"),
-        ("locals {\n}\n}", 2, "unexpected `}`"),
+        ("locals {\n}\n}", 2, "unexpected `}`, expected a value"),
+("[for s in x : s => 1]", 0, "`=>` needs braces instead of brackets: `{ for … }`"),
     ],
 )
 def test_syntax_errors(text, line, reason):

@@ -42,8 +42,8 @@ class Playground:
         match message:
             case {"result": {"capabilities": capabilities}}:
                 capabilities["textDocumentSync"]["change"] = _FULL_SYNC
-            case {"params": {"diagnostics": diagnostics}} if self._pasted.error:
-                diagnostics.insert(0, self._pasted.error)
+            case {"params": {"diagnostics": diagnostics}}:
+                message["params"]["diagnostics"] = self._pasted.for_page(diagnostics)
         self._send(json.dumps(message))
 
 
@@ -70,6 +70,17 @@ class PastedText:
             if number in closers:
                 module += closers[number].split("\n")
         self.module = "\n".join(module)
+        self._fragment_lines = openers.keys()
+
+    def for_page(self, diagnostics: list[Any]) -> list[Any]:
+        """Returns the syntax error, and those of the server's diagnostics that aren't caused by the added blocks."""
+        shown = [self.error] if self.error else []
+        for diagnostic in diagnostics:
+            # Two pasted lines such as `value = …` become two locals with the same name.
+            is_fragment = diagnostic["range"]["start"]["line"] in self._fragment_lines
+            if not (is_fragment and diagnostic["code"] == "duplicate-name"):
+                shown.append(diagnostic)
+        return shown
 
     def module_line(self, page_line: int) -> int:
         return self._module_lines[min(page_line, len(self._module_lines) - 1)]
