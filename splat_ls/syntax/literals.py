@@ -17,12 +17,12 @@ _LITERAL: Final = re.compile(
 _SINGLE_TOKEN: Final = re.compile(r' *(?:"[^"{\\\r\n]*"|[0-9]+|[a-z]+)')
 
 
-def surely_parses(attribute: Attribute) -> bool:
+def surely_parses(text: str, value_start: RelOffset) -> bool:
     """Returns whether a value is just a plain string, number or word. Parsing those slows `check` by a fifth.
 
     `is_literal` can't tell, because it also accepts `["a" "b"]`.
     """
-    return _SINGLE_TOKEN.fullmatch(attribute.text, attribute.value_start) is not None
+    return _SINGLE_TOKEN.fullmatch(text, value_start) is not None
 
 
 def is_literal(text: str, value_start: RelOffset) -> bool:

@@ -95,7 +95,7 @@ def _in_arguments(
     names = set()
     for offset, attribute in block.attributes:
         start = section_start + offset
-        if start not in skip and not surely_parses(attribute) and attribute.value is None:
+        if start not in skip and not surely_parses(attribute.text, attribute.value_start) and attribute.value is None:
             token, reason = why_unparsable(attribute.text, attribute.value_start)
             kind = ErrorKind.UNSUPPORTED if token.type == TOO_DEEP else ErrorKind.VALUE
             span = Span(token.start, token.end).shifted(start)

@@ -66,11 +66,10 @@ class UsedNames(Record):
                 source, *inner = children(node)
                 self._visit(source, loops)
                 loops = (*loops, node)
-            case Call(name="convert"):
-                inner = node.arguments[:1]  # The second argument is a type: `convert(x, list(string))`.
             case Call():
                 self.calls.append(node)
-                inner = node.arguments
+                # The second argument of `convert` is a type: `convert(x, list(string))`.
+                inner = node.arguments[:1] if node.name == "convert" else node.arguments
             case _:
                 inner = children(node)
         for child in inner:

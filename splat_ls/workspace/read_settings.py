@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Mapping
 from math import inf
 from typing import Final
 
-from splat_ls.lint.deprecations import RENAMED_RULES, RETIRED_RULES, RETIRED_SETTINGS, current_code, did_you_mean
+from splat_ls.lint.deprecations import RENAMED_RULES, RETIRED_SETTINGS, current_code, did_you_mean
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.text.record import replace
 from splat_ls.workspace.files import Unreadable, read_text
@@ -72,7 +72,7 @@ def _flat(given: object, prefix: str = "") -> Iterator[tuple[str, object]]:
 
 def _with(settings: Settings, key: str, value: object, codes: Collection[str]) -> Settings | str:
     """Returns the settings with one of them changed, or an error message."""
-    if key in RETIRED_SETTINGS or key.removeprefix(_RULES) in RETIRED_RULES:
+    if key in RETIRED_SETTINGS:
         return settings
     code = current_code(key.removeprefix(_RULES))
     if code in codes and key.startswith(_RULES):

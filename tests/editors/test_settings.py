@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from splat_ls.lint.deprecations import RENAMED_RULES, RETIRED_RULES, RETIRED_SETTINGS
+from splat_ls.lint.deprecations import RENAMED_RULES, RETIRED_SETTINGS
 from splat_ls.rules import RULES
 
 PACKAGE = Path(__file__).parents[2] / "editors" / "vscode" / "package.json"
@@ -22,5 +22,5 @@ def test_rules() -> None:
 def test_earlier_names() -> None:
     for code, today in RENAMED_RULES.items():
         assert today in SETTINGS[f"splatLs.rules.{code}"]["deprecationMessage"]
-    for key in (*RETIRED_SETTINGS, *(f"rules.{code}" for code in RETIRED_RULES)):
+    for key in RETIRED_SETTINGS:
         assert SETTINGS[f"splatLs.{key}"]["deprecationMessage"]
