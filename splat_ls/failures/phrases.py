@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.semantic.context import Context
@@ -38,3 +39,9 @@ def attribute_name(context: Context) -> str:
 def as_clause(sentence: str) -> str:
     """Returns a sentence for use inside another one."""
     return sentence[0].lower() + sentence[1:]
+
+
+def all_names(names: Sequence[str]) -> str:
+    """Lists names in a sentence. None is cut or left out, because the reader has to type them."""
+    *others, last = map(code_span, names)
+    return f"{', '.join(others)} and {last}" if others else last

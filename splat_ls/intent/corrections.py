@@ -2,9 +2,10 @@
 
 Several searches run, the most reliable first:
 
-    an iterator or an unused loop variable   `rules.value`           `ingress.value`
+    an iterator                              `rules.value`           `ingress.value`
     another prefix                           `aws_ami.base`          `data.aws_ami.base`
     one typo                                 `var.lsit`              `var.list`
+    an unused loop variable                  `p.id`                  `o.id`
     a forgotten name                         `data.aws_ami.id`       `data.aws_ami.base.id`
     the only block of that type              `aws_vpc.orders`        `aws_vpc.main`
     the same words, more or less             `module.report_queue`   `module.nightly_report_queue`
@@ -20,6 +21,7 @@ from splat_ls.functions.signatures import FUNCTIONS
 from splat_ls.intent.typos import attribute_names, is_misspelling, names_with_same_words, similar_names
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_names
+from splat_ls.schemas.table import provider_name, table_majors
 from splat_ls.semantic.references import blocks_of_type
 from splat_ls.semantic.undeclared import BUILT_IN_ROOTS, MISTAKEN_PREFIXES, PREFIXES, Undeclared
 from splat_ls.sources.declaration import VALUES, owner_address
@@ -45,13 +47,14 @@ def slips(undeclared: Undeclared) -> list[list[Correction]]:
     # Each keystroke repeats the check, and a generated name can have hundreds of uses.
     prefixed, similar = module.cached((slips, names), partial(_near_addresses, names, module)) or ([], [])
     searches = [_iteration_names(undeclared), prefixed, [*_similar_roots(undeclared), *similar]]
+    if undeclared.reference.loops and not _may_be_address(undeclared):
+        searches.append([Correction(name, length=1, is_evident=True) for name in _unused_loop_variables(undeclared)])
     return [_without_cycles(found, undeclared) for found in searches]
 
 
 def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
     """Yields the result of each search for a declaration that has a different name."""
     if undeclared.is_bare_word:
-        yield [Correction(name, length=1) for name in _unused_loop_variables(undeclared)]
         return
     kind, _, written = undeclared.written.rpartition(".")
     length = len(undeclared.names)
@@ -117,6 +120,16 @@ def _similar_roots(undeclared: Undeclared) -> list[Correction]:
     if root in PREFIXES:
         return []
     return [Correction(name, length=1, is_evident=True) for name in similar_names(root, _roots_in_scope(undeclared))]
+
+
+def _may_be_address(undeclared: Undeclared) -> bool:
+    """Returns whether a reference starts with a prefix or a type of resource: `aws_vpc.a`, but not `old_host.id`."""
+    root = undeclared.names[0]
+    if undeclared.is_bare_word:
+        return False
+    if root in (*PREFIXES, *MISTAKEN_PREFIXES, "terraform_data"):
+        return True
+    return bool(table_majors(provider_name(root)) or blocks_of_type(undeclared.attribute.module, root))
 
 
 def _roots_in_scope(undeclared: Undeclared) -> set[str]:

@@ -91,8 +91,13 @@ def _is_one_typo_away(written: str, name: str) -> bool:
     """Returns whether two names differ in one character, in the order of two, or only in case."""
     if min(len(written), len(name)) < 2:
         return False  # `a` isn't a typo for `b`.
-    edit = difference(written.lower(), name.lower())
-    removed = written.lower()[edit.span.start : edit.span.end]
+    written = written.lower()
+    name = name.lower()
+    middle = len(written) // 2
+    if not name.startswith(written[:middle]) and not name.endswith(written[middle + 1 :]):
+        return False  # One typo leaves one half of a name intact. This test is much quicker than `difference`.
+    edit = difference(written, name)
+    removed = written[edit.span.start : edit.span.end]
     if len(removed) <= 1 and len(edit.text) <= 1:
         return True
     return len(removed) == 2 and removed == edit.text[::-1]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.text.record import Record, replace
@@ -35,7 +35,7 @@ class Message(Record):
                 sentence += f": {as_clause(self.reason)}"
         remarks = [self.catch] if self.catch else []
         if self.other_files:
-            remarks.append(f"it also fails with {listed(self.other_files)}")
+            remarks.append(f"it also fails with {_listed(self.other_files)}")
         return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
 
     def also_with(self, files: Iterable[str]) -> Message:
@@ -46,7 +46,7 @@ class Message(Record):
     @property
     def _source(self) -> str | None:
         if self.files:
-            return listed(self.files)
+            return _listed(self.files)
         if self.condition:
             return None
         match [as_code(variable) for variable in self.defaults]:
@@ -60,9 +60,9 @@ class Message(Record):
                 return f"the defaults of {' and '.join(names)}"
 
 
-def listed(names: Sequence[str]) -> str:
-    """Lists up to three names, so that the message fits on a line."""
-    *others, last = names
-    if len(names) > 3:
-        return f"{names[0]}, {names[1]} and {len(names) - 2} more"
+def _listed(files: tuple[str, ...]) -> str:
+    """Names up to three files, so that the message fits on a line."""
+    *others, last = files
+    if len(files) > 3:
+        return f"{files[0]}, {files[1]} and {len(files) - 2} more"
     return f"{', '.join(others)} and {last}" if others else last

@@ -3,9 +3,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from splat_ls.failures.phrases import all_names
 from splat_ls.fixes.rename import ranked, rename
 from splat_ls.intent.typos import names_with_same_words, similar_names
-from splat_ls.lint.message import listed
 from splat_ls.lint.rule import Category, NameViolation, Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.module.locations import FilePlace
@@ -73,11 +73,11 @@ variable "disk_size" {
         child = module.child(block.labels[0])
         if child is None:
             return
-        variables = {address.removeprefix("var.") for address in blocks_of_type(child, "var")}
-        unset = variables - {argument.name for _, argument in block.attributes}
+        allowed = {address.removeprefix("var.") for address in blocks_of_type(child, "var")} | _META_ARGUMENTS
+        unset = allowed - {argument.name for _, argument in block.attributes}
         suggested: set[str] = set()
         for start, argument in block.attributes:
-            if argument.name not in variables and argument.name not in _META_ARGUMENTS:
+            if argument.name not in allowed:
                 violation = _unknown_argument(argument, start, unset)
                 if advice := violation.menu.advice:
                     suggested.add(advice.replacement)
@@ -91,7 +91,7 @@ variable "disk_size" {
 def _unknown_argument(argument: Attribute, start: RelOffset, unset: set[str]) -> NameViolation:
     written = argument.name
     span = argument.name_span.shifted(start)
-    searches = [similar_names(written, unset), names_with_same_words(written, unset)]
+    searches = [similar_names(written, unset), names_with_same_words(written, unset - _META_ARGUMENTS)]
     return NameViolation(
         span,
         f"The module has no variable `{written}`",
@@ -108,7 +108,7 @@ def _missing_arguments(names: Sequence[str], call: Block, child: Module) -> Name
     first = index.written(f"var.{names[0]}")[0]
     return NameViolation(
         source.span(source.attribute.value),
-        f"The module requires {listed([f'`{name}`' for name in names])}",
+        f"The module requires {all_names(names)}",
         anchor=source.start,
         origin=FilePlace(f"`{first.address}` is declared", first.path, index.span(first)),
     )

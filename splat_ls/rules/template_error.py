@@ -5,10 +5,9 @@ from collections.abc import Iterator
 from itertools import chain
 
 from splat_ls.failures.messages import describe
-from splat_ls.failures.phrases import as_clause
+from splat_ls.failures.phrases import all_names, as_clause
 from splat_ls.failures.type_errors import type_errors
 from splat_ls.intent.typos import attribute_names, names_with_same_words, similar_names
-from splat_ls.lint.message import listed
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.module.locations import FilePlace
@@ -112,7 +111,7 @@ def _syntax_error(use: _Use) -> Violation | None:
         if offset is None:
             last = len(template.text.rstrip())
             return use.violation(Span(last, last), "The template ends without a `}`, `%{ endif }` or `%{ endfor }`")
-        return use.violation(Span(offset, offset), "The syntax is invalid. For literal text, write `$${…}` or `%%{…}`")
+        return use.violation(Span(offset, offset), "The syntax is invalid. If it's plain text, write `$${` or `%%{`")
     if template.has_invalid_splat:
         splat = next(node for node in walk(template.value) if isinstance(node, Traversal) and is_invalid(node))
         return use.violation(splat, "The syntax of a splat or an index is invalid")
@@ -125,14 +124,15 @@ def _missing_variables(use: _Use) -> Violation | None:
     if not missing or not passed.is_map:
         return None
     first = missing[0]
+    reference = use.template.variables[first]
     verb = "isn't" if len(missing) == 1 else "aren't"
-    reason = f"{listed([f'`{name}`' for name in missing])} {verb} passed"
+    reason = f"{all_names(missing)} {verb} passed"
     if meant := _meant_variable(first, passed, use.template):
-        reason += f", but `{meant}` is"
-    elif first.isupper() or use.template.text.startswith("#!"):
+        reason += f", but `{meant}` is" if len(missing) == 1 else f". Should `{first}` be `{meant}`?"
+    elif not reference.steps and (first.isupper() or use.template.text.startswith("#!")):
         # A name in capitals, or any name in a script, may be meant for the shell: `cd ${HOME}`.
         reason += f". If it's for the shell, write `$${{{first}}}`"
-    return use.violation(use.template.variables[first], reason)
+    return use.violation(reference.root, reason)
 
 
 def _meant_variable(missing: str, passed: Value, template: TemplateFile) -> str | None:

@@ -99,13 +99,17 @@ def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
 
     menu = ranked(_fixes(undeclared, found) for found in chain(searches, renames(undeclared)))
     advice = menu.advice.replacement if menu.advice else None
-    cause = SharedCause(undeclared.written)
-    if undeclared.is_bare_word and advice:
+    names = undeclared.names
+    if menu.advice and menu.advice.edits[0].span == undeclared.span(1):
+        names = names[:1]  # `my_hots.id` looks like a resource, but only its first name is wrong.
+    written = ".".join(names)
+    cause = SharedCause(written)
+    if len(names) == 1 and advice:
         # A word with two corrections is two mistakes: `o` can stand for `host` in one loop, and `disk` in the next.
-        cause = SharedCause(undeclared.written, part=(advice,))
+        cause = SharedCause(written, part=(advice,))
     return NameViolation(
-        undeclared.span(len(undeclared.names)),
-        f"`{undeclared.written}` isn't declared",
+        undeclared.span(len(names)),
+        f"`{written}` isn't declared",
         anchor=undeclared.attribute.placed.start,
         menu=menu,
         origin=advice,

@@ -19,10 +19,9 @@ from splat_ls.syntax.nodes import (
     TemplateFor,
     TemplateIf,
     TemplatePart,
-    Variable,
 )
 from splat_ls.syntax.parser import parse_template
-from splat_ls.syntax.used_names import UsedNames
+from splat_ls.syntax.used_names import Reference, UsedNames
 from splat_ls.text.record import replace
 
 TEMPLATES: Final = "(templates)"
@@ -47,11 +46,11 @@ class TemplateFile(Attribute):
         return replace(template, parts=(*_without_text(template.parts), text))
 
     @cached_property
-    def variables(self) -> Mapping[str, Variable]:
+    def variables(self) -> Mapping[str, Reference]:
         """The first use of each variable that a call has to pass, by name."""
-        first_uses: dict[str, Variable] = {}
+        first_uses: dict[str, Reference] = {}
         for reference in UsedNames.of(self.value).references:
-            first_uses.setdefault(reference.root.name, reference.root)
+            first_uses.setdefault(reference.root.name, reference)
         return first_uses
 
 

@@ -11,7 +11,7 @@ from typing import Final
 from splat_ls.sources.file_names import is_tfvars
 from splat_ls.sources.template_file import TemplateFile
 from splat_ls.workspace.files import Unreadable, read_text
-from splat_ls.workspace.git import repository_root, unignored_names
+from splat_ls.workspace.git import ignore_test, repository_root
 from splat_ls.workspace.patterns import relative_path
 
 MAX_TEMPLATE_SIZE: Final = 1_000_000
@@ -26,7 +26,7 @@ class Templates:
         self._warn = warn
         self._files: dict[tuple[str, str], TemplateFile | None] = {}  # By module and path.
         self._stamps: dict[str, object] = {}  # Of each template and ignore file that `_files` depends on.
-        self._unignored_names = cache(unignored_names)  # One folder can hold hundreds of templates.
+        self._ignore_test = cache(ignore_test)  # A module can have hundreds of templates, and starting Git is slow.
 
     def read(self, folder: str, path: str) -> TemplateFile | None:
         path = os.path.normpath(os.path.join(folder, path))
@@ -40,7 +40,7 @@ class Templates:
             self.version += 1
             self._files.clear()
             self._stamps.clear()
-            self._unignored_names.cache_clear()
+            self._ignore_test.cache_clear()
 
     def _read(self, folder: str, path: str) -> TemplateFile | None:
         self._watch(path)
@@ -72,7 +72,8 @@ class Templates:
             return PurePath(target).is_relative_to(module)
         for parent in PurePath(target).relative_to(root).parents:
             self._watch(os.path.join(root, parent, ".gitignore"))
-        return name in self._unignored_names(root, folder)
+        is_ignored = self._ignore_test(root, os.path.commonpath([module, folder]))
+        return not is_ignored(target)
 
     def _watch(self, path: str) -> None:
         self._stamps.setdefault(path, _stamp(path))

@@ -52,6 +52,7 @@ def reading(value, name="result"):
         ("[for k, o in var.hosts : p.id]", "`p` isn't declared: use `o`"),
         ("{ for k, o in var.hosts : key => o }", "`key` isn't declared: use `k`"),
         ('[for o in var.hosts : "${o}-${i}"]', "`i` isn't declared"),
+        ("[for my_host in var.hosts : old_host.id]", "`old_host` isn't declared: use `my_host`"),
         ("True", "`True` isn't declared: use `true`"),
         ("core::uper(local.stage)", "There's no function `uper`: use `upper`"),
     ],
@@ -71,6 +72,7 @@ def test_a_slip_is_reported_in_any_folder(splat_ls, header, value, message):
         ("aws_subnet.public_db.id", "`aws_subnet.public_db` isn't declared"),
         ("aws_iam_policy.arn", "`aws_iam_policy.arn` isn't declared: use `aws_iam_policy.main.arn`"),
         ("aws_iam_policy.policy.arn", "`aws_iam_policy.policy` isn't declared: use `aws_iam_policy.main`"),
+        ("[for o in var.hosts : aws_vpc.main.id]", "`aws_vpc.main` isn't declared"),
         ("[for o in o : o]", "`o` isn't declared"),
     ],
 )
@@ -168,6 +170,15 @@ CALL = 'module "net" {\n  source = "./net"\n  %s\n}\n#- net/main.tf\nvariable "t
 )
 def test_arguments_that_may_be_right(splat_ls, text):
     assert found(splat_ls, text) == []
+
+
+def test_a_misspelled_meta_argument(splat_ls):
+    assert found(splat_ls, CALL % "tags = {}\nforeach = {}") == ["The module has no variable `foreach`: use `for_each`"]
+
+
+def test_all_missing_arguments_are_named(splat_ls):
+    text = CALL % "" + "".join(f'variable "{name}" {{}}\n' for name in "abc")
+    assert found(splat_ls, text) == ["The module requires `a`, `b`, `c` and `tags`"]
 
 
 def test_a_call_in_a_tofu_file_needs_the_variables_of_tofu_files(splat_ls):
