@@ -57,18 +57,19 @@ def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
 def instance_keys(for_each: Context) -> Shape | None:
     """Returns the keys for any caller, or else those in each plan. None if there are none to list."""
     if _keys(for_each.value()):
-        return Shape(value=_keys_outline(for_each.value()))
+        return Shape(value=keys_outline(for_each.value()))
     plans = Plans(for_each).without_placeholders()
-    return Shape(planned=plans.show(_keys_outline)) if any(map(_keys, plans.values)) else None
+    return Shape(planned=plans.show(keys_outline)) if any(map(_keys, plans.values)) else None
+
+
+def keys_outline(for_each: Value) -> Outline | None:
+    """Returns the keys of a block's instances as a list, None if they're unknown or secret."""
+    keys = _keys(for_each)
+    return None if keys is None else value_outline(tuple_value(map(string_value, keys)))
 
 
 def _keys(for_each: Value) -> tuple[str, ...] | None:
     return repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each).names
-
-
-def _keys_outline(for_each: Value) -> Outline | None:
-    keys = _keys(for_each)
-    return None if keys is None else value_outline(tuple_value(map(string_value, keys)))
 
 
 def _explain_repeated(noun: str, for_each: Context) -> Explanation:

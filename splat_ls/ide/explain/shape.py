@@ -68,19 +68,25 @@ def shape_of(context: Context) -> Shape:
 
 def values_of(context: Context) -> Shape:
     """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
-    if context.placed.blocks[-1].type == "variable":
-        return Shape()  # `type = list(string)` only looks like a call.
-    if context.attribute.takes_addresses:
+    if not is_worth_evaluating(context):
         return Shape()
-    if not is_computed(context.node) and not any(reads_loop(context.node, loop) for loop in context.enclosing_loops):
-        return Shape()  # It's a literal, which `"${name}-${zone}"` isn't.
-    match context.node:
-        case Call(name=name) if has_trait(name, Trait.SERIALIZES):
-            return Shape()  # `jsonencode({ … })` would show its argument again, with escapes.
-        case Object() | Tuple() if not any(value.is_wholly_known for value in Plans(context).values):
-            return Shape()  # The keys of `{ name = var.name, id = aws_vpc.main.id }` have hovers of their own.
+    if isinstance(context.node, Object | Tuple) and not any(value.is_wholly_known for value in Plans(context).values):
+        return Shape()  # The keys of `{ name = var.name, id = aws_vpc.main.id }` have hovers of their own.
     shape = shape_of(context)
     return Shape(value=shape.value, planned=shape.planned)
+
+
+def is_worth_evaluating(context: Context) -> bool:
+    """Returns whether a node has a value that can say more than its code."""
+    node = context.node
+    if context.placed.blocks[-1].type == "variable":
+        return False  # `type = list(string)` only looks like a call.
+    if context.attribute.takes_addresses:
+        return False
+    if isinstance(node, Call) and has_trait(node.name, Trait.SERIALIZES):
+        return False  # `jsonencode({ … })` would show its argument again, with escapes.
+    # A template of loop variables, such as `"${name}-${zone}"`, isn't a literal either.
+    return is_computed(node) or any(reads_loop(node, loop) for loop in context.enclosing_loops)
 
 
 def is_computed(node: Node) -> bool:

@@ -1,0 +1,88 @@
+"""Shows the value of a computed local or argument after its last line: `= "shop-dev" | "shop-prod"`.
+
+A hint stays on the screen, so it shows less than a hover: only short values, and only if all of them are known.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from splat_ls.ide.explain.plans import Plans, common_value, ends_up_secret
+from splat_ls.ide.explain.repetition import keys_outline
+from splat_ls.ide.explain.shape import is_worth_evaluating
+from splat_ls.module.module import Module
+from splat_ls.module.resolve import repetition_of
+from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.references import leading_address
+from splat_ls.sources.declaration import Repetition
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.record import Record
+from splat_ls.text.span import Offset, Span
+from splat_ls.value.outline import Outline
+from splat_ls.value.shown import value_outline
+from splat_ls.value.value import Value
+
+_MAX_WIDTH: Final = 60
+_MAX_VALUES: Final = 3
+
+
+class InlayHint(Record):
+    offset: Offset
+    label: str
+
+
+def inlay_hints(tree: Tree, module: Module, span: Span) -> Iterator[InlayHint]:
+    """Yields the hints of the attributes that end in `span`. Other attributes are only evaluated if these read them."""
+    module = module.for_file(tree)
+    for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
+        for placed in section.attributes():
+            end = tree.start_of[section] + placed.text_span.end
+            if not span.start <= end <= span.end:
+                continue
+            if placed.attribute.value is None or placed.attribute.has_invalid_splat:
+                continue
+            if label := _label(AttributeContext.of(module, placed).root.unwrapped):
+                yield InlayHint(end, label)
+
+
+def _label(root: Context) -> str | None:
+    """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
+    if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
+        return None
+    for_any_caller = common_value(root)
+    if _outline(root, for_any_caller):
+        return _listed(root, [for_any_caller])
+
+    plans = Plans(root).without_placeholders()
+    if not plans.is_complete:
+        return None
+    label = _listed(root, plans.values)
+    if label is None or plans.reads_tfvars:
+        return label
+    if (leading_address(root.node) or "").startswith("var."):
+        return None
+    return f"{label} by default" if plans.is_by_default else label
+
+
+def _listed(root: Context, values: Sequence[Value]) -> str | None:
+    """Lists the different values. Returns None if a value can't be shown, or if the list is too long."""
+    outlines = [_outline(root, value) for value in values]
+    if not outlines or None in outlines:
+        return None
+    codes = dict.fromkeys(map(str, outlines))
+    text = " | ".join(codes)
+    if len(codes) > _MAX_VALUES or len(text) > _MAX_WIDTH:
+        return None
+    return f"keys {text}" if _shows_keys(root) else f"= {text}"
+
+
+def _outline(root: Context, value: Value) -> Outline | None:
+    """Returns what a hint shows of one value, None if any of that is unknown or secret."""
+    if _shows_keys(root):
+        return keys_outline(value)
+    return value_outline(value) if value.is_wholly_known else None
+
+
+def _shows_keys(root: Context) -> bool:
+    return repetition_of(root.placed) is Repetition.FOR_EACH
