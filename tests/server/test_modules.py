@@ -157,6 +157,7 @@ def test_closed_files_do_not_keep_the_editor_waiting(tmp_path: Path) -> None:
     async def run() -> None:
         editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}})
         file = editor.open("f39.tf", OLD)
+        await editor.until(lambda: editor.published)
         assert editor.published[0] == "f39.tf"
         assert len(editor.published) < len(names)
         file.edit((0, 0, "\n"))
