@@ -95,7 +95,11 @@ def _with(settings: Settings, key: str, value: object, codes: Collection[str]) -
             return replace(settings, delay=int(value))
         case "diagnostics.delay", _:
             return "`diagnostics.delay` must be a number of milliseconds."
-    known = ["exclude", "var-files", "diagnostics.delay", *(_RULES + code for code in codes)]
+        case "inlayHints.enable", bool():
+            return replace(settings, shows_inlay_hints=value)
+        case "inlayHints.enable", _:
+            return "`inlayHints.enable` must be true or false."
+    known = ["exclude", "var-files", "diagnostics.delay", "inlayHints.enable", *(_RULES + code for code in codes)]
     return f"Unknown setting `{key}`.{did_you_mean(key, known)}"
 
 

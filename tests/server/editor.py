@@ -6,6 +6,7 @@ import asyncio
 import json
 import re
 from collections.abc import Callable, Mapping
+from itertools import count
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Final, TypeAlias
@@ -43,6 +44,7 @@ class Editor:
         watches: bool = True,
         poll_seconds: float | None = None,
         applies_edits: bool = True,
+        refreshes_hints: bool = True,
         text_document: Mapping[str, Json] = MappingProxyType({}),
     ) -> None:
         self.root = root
@@ -54,6 +56,8 @@ class Editor:
         self.messages: list[str] = []
         self.registered: list[str] = []
         self.edits: list[Json] = []
+        self.hint_refreshes = 0
+        self._request_ids = count()
         self._answers: dict[int, Json] = {}
         self._folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
         self._heard = asyncio.Event()
@@ -62,6 +66,7 @@ class Editor:
             "applyEdit": applies_edits,
             "configuration": True,
             "didChangeWatchedFiles": {"dynamicRegistration": watches},
+            "inlayHint": {"refreshSupport": refreshes_hints},
             "workspaceEdit": workspace_edit,
         }
         capabilities = {
@@ -104,9 +109,13 @@ class Editor:
         self._send({"method": method, "params": params})
 
     def ask(self, method: str, params: Json) -> Json:
-        number = len(self._answers)
+        return self._answers[self.request(method, params)]["result"]
+
+    def request(self, method: str, params: Json) -> int:
+        """Sends a request, and returns its ID."""
+        number = next(self._request_ids)
         self._send({"id": number, "method": method, "params": params})
-        return self._answers[number]["result"]
+        return number
 
     async def run(self, command: str, *arguments: str) -> None:
         """Runs a command, and waits until it's done."""
@@ -114,11 +123,7 @@ class Editor:
 
     def start(self, command: str, *arguments: str) -> int:
         """Starts a command, and returns the request's ID."""
-        number = len(self._answers)
-        self._send(
-            {"id": number, "method": "workspace/executeCommand", "params": {"command": command, "arguments": arguments}}
-        )
-        return number
+        return self.request("workspace/executeCommand", {"command": command, "arguments": arguments})
 
     async def answer(self, number: int) -> Json:
         await self.until(lambda: number in self._answers)
@@ -155,6 +160,9 @@ class Editor:
             case "workspace/applyEdit":
                 self.edits.append(params["edit"])
                 self._send({"id": message["id"], "result": {"applied": True}})
+            case "workspace/inlayHint/refresh":
+                self.hint_refreshes += 1
+                self._send({"id": message["id"], "result": None})
             case other:
                 raise AssertionError(other)
 

@@ -1,0 +1,96 @@
+"""Answers requests for inlay hints, and tells the editor when its hints are out of date."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Iterator
+from functools import partial
+from threading import Event
+
+from lsprotocol import types
+
+from splat_ls.ide.inlay_hints import InlayHint, inlay_hints
+from splat_ls.server import to_lsp
+from splat_ls.server.file import File
+from splat_ls.server.notices import Notices
+from splat_ls.server.scheduler import Scheduler
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Offset, Span
+from splat_ls.workspace.workspace import Workspace
+
+
+class InlayHints:
+    """Computes hints in the background, like findings, because Neovim asks for the whole file after each keystroke."""
+
+    def __init__(
+        self, workspace: Workspace, notices: Notices, message_waits: Event | None, refresh: Callable[[], None]
+    ) -> None:
+        self._workspace = workspace
+        self._notices = notices
+        self._message_waits = message_waits
+        self._refresh = refresh
+        self._fingerprints: dict[File, object] = {}  # For each file whose hints the editor has asked for.
+
+    async def find(self, file: File, range_: types.Range, *, is_typing: bool) -> list[types.InlayHint]:
+        """Returns the hints in a range. An edit of the file cancels the request, and the editor then asks again."""
+        self._fingerprints.setdefault(file, self._fingerprint(file))
+        settings = self._workspace.settings(file.path)
+        if not settings.shows_inlay_hints:
+            return []
+        tree = file.tree
+        mapper = file.mapper
+        scheduler = Scheduler(self._message_waits)
+        answer: asyncio.Future[list[InlayHint]] = asyncio.get_running_loop().create_future()
+
+        def hints_at(end: Offset) -> list[InlayHint]:
+            if file.tree is not tree:
+                answer.cancel()
+                return []
+            return self._hints_at(file, end)
+
+        def job() -> Iterator[None]:
+            hints = []
+            for end in _attribute_ends(tree, mapper.span(range_)):
+                hints += yield from scheduler.run_step(partial(hints_at, end))
+                yield
+                if answer.cancelled():
+                    return
+            if not answer.cancelled():
+                answer.set_result(hints)
+
+        scheduler.start(job(), delay_seconds=settings.delay / 1000 if is_typing else None)
+        return [to_lsp.inlay_hint(hint, mapper) for hint in await answer]
+
+    def refresh_if_stale(self) -> None:
+        """Asks the editor to request its hints again, if the setting or another file has changed."""
+        old = self._fingerprints
+        self._fingerprints = {file: self._fingerprint(file) for file in old if file.is_open}
+        if any(fingerprint != old[file] for file, fingerprint in self._fingerprints.items()):
+            self._refresh()
+
+    def _hints_at(self, file: File, end: Offset) -> list[InlayHint]:
+        try:
+            return list(inlay_hints(file.tree, file.module, Span(end, end)))
+        except RecursionError:
+            return []  # The check of the file reports that the value is too deeply nested.
+        except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other hints.)
+            self._notices.add_crash(f"An inlay hint in {file.path} is missing", error)
+            self._notices.flush()
+            return []
+
+    def _fingerprint(self, file: File) -> object:
+        """Returns all that a file's hints depend on, except its own text. Editors ask again when that changes."""
+        if not self._workspace.settings(file.path).shows_inlay_hints:
+            return None
+        sources = file.module.sources
+        other_files = [(path, tree) for path, tree in sources.revision.items() if path != file.path]
+        return other_files, sources.environments.candidates
+
+
+def _attribute_ends(tree: Tree, span: Span) -> Iterator[Offset]:
+    """Yields the places in a span that can have a hint."""
+    for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
+        for placed in section.attributes():
+            end = tree.start_of[section] + placed.text_span.end
+            if span.start <= end <= span.end:
+                yield end
