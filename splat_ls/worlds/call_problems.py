@@ -9,7 +9,7 @@ from splat_ls.failures.error_site import ErrorSite
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, attributes_in
-from splat_ls.text.record import Record
+from splat_ls.text.record import Record, replace
 from splat_ls.worlds.blame import culprits
 from splat_ls.worlds.call_failures import Evidence, InnerFailure, failures_in_call
 from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
@@ -46,7 +46,8 @@ class CallProblem(Record):
 
 
 def call_problems(caller: Module, call: Block) -> Sequence[CallProblem]:
-    return caller.cached((_problems, call), lambda: list(_problems(caller, call))) or ()
+    cached = caller.cached((_problems, call), lambda: list(_problems(caller, call))) or ()
+    return [replace(problem, failure=problem.failure.with_context(caller.by_default)) for problem in cached]
 
 
 def argument_problems(argument: AttributeContext) -> list[CallProblem]:
@@ -74,6 +75,7 @@ def without_placeholders(failure: InnerFailure, caller: Module) -> Module:
 
 
 def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
+    """Yields the problems of a call for the cache, so their failures have no context."""
     placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
     if placed is None:
         return  # It's an override.
@@ -92,9 +94,9 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
             continue
         suspects = culprits(failure, values, child, evidence)
         if failure.is_certain:
-            yield CallProblem(failure, variable=next(suspects, None))
+            yield CallProblem(replace(failure, context=None), variable=next(suspects, None))
         elif splat := next((variable for variable in suspects if variable in splats), None):
-            yield CallProblem(failure, variable=splat)
+            yield CallProblem(replace(failure, context=None), variable=splat)
 
 
 def _passes_on_unmade_choice(failure: InnerFailure, caller: Module) -> bool:
