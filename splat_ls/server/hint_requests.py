@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+from collections import deque
 from collections.abc import Callable, Iterator
 from functools import partial
-from threading import Event
 
 from lsprotocol import types
 
@@ -23,23 +23,23 @@ class InlayHints:
     """Computes hints in the background, like findings, because Neovim asks for the whole file after each keystroke."""
 
     def __init__(
-        self, workspace: Workspace, notices: Notices, message_waits: Event | None, refresh: Callable[[], None]
+        self, workspace: Workspace, notices: Notices, scheduler: Scheduler, refresh: Callable[[], None]
     ) -> None:
         self._workspace = workspace
         self._notices = notices
-        self._message_waits = message_waits
+        self._scheduler = scheduler
         self._refresh = refresh
+        self._jobs: deque[Iterator[None]] = deque()  # One for each unanswered request.
+        self._is_paused = False
         self._fingerprints: dict[File, object] = {}  # For each file whose hints the editor has asked for.
 
-    async def find(self, file: File, range_: types.Range, *, is_typing: bool) -> list[types.InlayHint]:
+    async def find(self, file: File, range_: types.Range) -> list[types.InlayHint]:
         """Returns the hints in a range. An edit of the file cancels the request, and the editor then asks again."""
         self._fingerprints.setdefault(file, self._fingerprint(file))
-        settings = self._workspace.settings(file.path)
-        if not settings.shows_inlay_hints:
+        if not self._workspace.settings(file.path).shows_inlay_hints:
             return []
         tree = file.tree
         mapper = file.mapper
-        scheduler = Scheduler(self._message_waits)
         answer: asyncio.Future[list[InlayHint]] = asyncio.get_running_loop().create_future()
 
         def hints_at(end: Offset) -> list[InlayHint]:
@@ -51,17 +51,36 @@ class InlayHints:
         def job() -> Iterator[None]:
             hints = []
             for end in _attribute_ends(tree, mapper.span(range_)):
-                hints += yield from scheduler.run_step(partial(hints_at, end))
+                hints += yield from self._scheduler.run_step(partial(hints_at, end))
                 yield
                 if answer.cancelled():
                     return
             if not answer.cancelled():
                 answer.set_result(hints)
 
-        scheduler.start(job(), delay_seconds=settings.delay / 1000 if is_typing else None)
+        self._jobs.append(job())
+        if not self._is_paused:
+            self._scheduler.start(self._run_jobs())
         return [to_lsp.inlay_hint(hint, mapper) for hint in await answer]
 
-    def refresh_if_stale(self) -> None:
+    def pause(self) -> None:
+        """Stops the work on hints after an edit, so that the findings don't have to share their time with it."""
+        self._is_paused = True
+        self._scheduler.start(iter(()))
+
+    def resume(self) -> None:
+        """Continues once the open files have their findings."""
+        self._is_paused = False
+        self._scheduler.start(self._run_jobs(), delay_seconds=0)
+
+    def _run_jobs(self) -> Iterator[None]:
+        while self._jobs:
+            for _ in self._jobs[0]:  # `yield from` would close the job at a pause.
+                yield
+            self._jobs.popleft()
+        self._refresh_if_stale()
+
+    def _refresh_if_stale(self) -> None:
         """Asks the editor to request its hints again, if the setting or another file has changed."""
         old = self._fingerprints
         self._fingerprints = {file: self._fingerprint(file) for file in old if file.is_open}

@@ -137,6 +137,14 @@ async def test_a_running_request_gives_way(tmp_path, monkeypatch, reason):
     assert await labels(editor, file) == LABELS
 
 
+async def test_hints_wait_for_the_findings_of_an_edit(tmp_path):
+    editor = Editor(tmp_path, options={**ON, "diagnostics": {"delay": 200}})
+    file = editor.open("main.tf", TEXT)
+    file.edit((0, 0, "\n"))
+    assert await labels(editor, file) == LABELS
+    assert file.checked == file.version
+
+
 async def test_a_crash_only_costs_one_hint(tmp_path, monkeypatch, caplog):
     broken = Mock(side_effect=[KeyError(), [InlayHint(0, "= 3")]])
     monkeypatch.setattr("splat_ls.server.hint_requests.inlay_hints", broken)
