@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import json
+import re
 import subprocess
 import sys
 
@@ -192,3 +194,50 @@ def test_the_server_ends_after_the_editor(*, is_killed: bool) -> None:
             server.stdin.close()
         assert server.wait(10) == is_killed
         editor.kill()
+
+
+ENDLESS_CHECK = """
+import sys
+from splat_ls.server import cache, stdio
+from splat_ls.sources.interruption import checkpoint
+
+def check_forever(*_):
+    print("checking", file=sys.stderr, flush=True)
+    while True:
+        checkpoint()
+
+cache.check_guarded = check_forever
+stdio.log_to(None, "error")
+stdio.serve(("127.0.0.1", 0) if "tcp" in sys.argv else None)
+"""
+
+
+@pytest.mark.parametrize("transport", ["stdio", "tcp"])
+async def test_a_hover_is_answered_during_a_check_that_never_ends(tmp_path, transport):
+    pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+    server = await asyncio.create_subprocess_exec(sys.executable, "-c", ENDLESS_CHECK, transport, **pipes)
+    reader, writer = server.stdout, server.stdin
+
+    def send(method, params, **request):
+        body = json.dumps({"jsonrpc": "2.0", "method": method, "params": params, **request})
+        writer.write(f"Content-Length: {len(body)}\r\n\r\n{body}".encode())
+
+    async def read_until(stream, text):
+        return await asyncio.wait_for(stream.readuntil(text), 60)
+
+    try:
+        if transport == "tcp":
+            port = re.search(rb"(\d+)\)", await read_until(server.stderr, b")"))[1]
+            reader, writer = await asyncio.open_connection("127.0.0.1", int(port))
+        file = {"uri": (tmp_path / "main.tf").as_uri()}
+        document = {**file, "languageId": "terraform", "version": 1, "text": SPLAT + HOSTS}
+        send("initialize", {"capabilities": {}}, id=1)
+        send("textDocument/didOpen", {"textDocument": document})
+        for _ in range(2):  # `didOpen` itself counts as a waiting message, and interrupts the first attempt.
+            await read_until(server.stderr, b"checking")
+        send("textDocument/hover", {"textDocument": file, "position": {"line": 0, "character": SPLAT.index("*")}}, id=2)
+        await read_until(reader, b"The `name` of each")
+    finally:
+        server.kill()
+        writer.close()
+        await server.communicate()

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.rules import RULES
 from tests.server.editor import Editor
+from tests.server.test_cache import Recorder
 from tests.workspace.support import write
 
 TEXT = 'variable "hosts" { type = list(object({ name = string })) }\nlocals {\n  a = sort(var.hosts[*].)\n}\n'
@@ -85,6 +87,18 @@ async def test_a_new_finding_waits_until_the_author_moves_on(editor, next_step):
             other.edit((0, 0, "\n"))
         case "open another file":
             editor.open("new.tf", "")
+    await editor.until(lambda: file.codes == UNKNOWN)
+
+
+async def test_a_key_does_not_wait_for_readers_without_findings(editor, monkeypatch):
+    recorder = Recorder()
+    monkeypatch.setattr("splat_ls.server.file.RULES", [*RULES, recorder])
+    file = await opened(editor, "locals {\n  a = [{ id = 1 + 1 }]\n  b = local.a[*].id\n}\n")
+    events = editor.published = recorder.checked = []
+    file.replace("id =", "zone =")
+    await checked(editor, file)
+    assert events[:2] == ["a = [{ zone = 1 + 1 }]", "main.tf"]
+    file.save()
     await editor.until(lambda: file.codes == UNKNOWN)
 
 
