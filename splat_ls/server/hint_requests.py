@@ -71,7 +71,8 @@ class InlayHints:
     def resume(self) -> None:
         """Continues once the open files have their findings."""
         self._is_paused = False
-        self._scheduler.start(self._run_jobs(), delay_seconds=0)
+        if self._fingerprints:  # Otherwise, the editor has asked for no hints.
+            self._scheduler.start(self._run_jobs(), delay_seconds=0)
 
     def _run_jobs(self) -> Iterator[None]:
         while self._jobs:
