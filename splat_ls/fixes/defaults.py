@@ -7,14 +7,15 @@ from collections.abc import Iterator
 from splat_ls.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
 from splat_ls.failures.error_site import ErrorSite
 from splat_ls.fixes.fix import Fix, guess, proven
-from splat_ls.fixes.replace import replace_node, without_brackets
+from splat_ls.fixes.replace import replace_node, with_replaced, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.readers import direct_uses, final_uses, parameter_for
-from splat_ls.semantic.references import BlockReference
+from splat_ls.semantic.references import BlockReference, prefix
 from splat_ls.semantic.splats import Splat, plain_splat
 from splat_ls.sources.declaration import Repetition
-from splat_ls.syntax.nodes import Binary, Call, IndexStep, Traversal, Tuple, Unary
+from splat_ls.syntax.nodes import Binary, Call, Conditional, For, IndexStep, Traversal, Tuple, Unary, reads_loop
+from splat_ls.text.span import Span
 from splat_ls.value.value import Tristate
 
 
@@ -33,6 +34,7 @@ def absence_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     elif site.step and {use.guard.reach for use in final_uses(context)} == {Tristate.NO}:
         # Only blocks that are switched off read `role = var.role_arns[0]`. Otherwise, `try` would hide a mistake.
         yield replace_node(context, f"try({context.text}, null)")
+    yield null_filter_fix(context, site)
 
 
 def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
@@ -81,6 +83,36 @@ def null_collection_fix(context: Context) -> Fix | None:
     """Returns the fix that takes an empty collection for null in `length(var.names)`."""
     empty = "{}" if context.value().is_map else "[]"
     return proven(replace_node(context, f"coalesce({context.text}, {empty})"))
+
+
+def null_filter_fix(context: Context, site: ErrorSite) -> Fix | None:
+    """Returns the fix that adds `if s.health != null` to `[for s in var.services : s.health.path]`.
+
+    `context` is the traversal that fails. The filter drops elements, so only the author can tell whether it's right.
+    """
+    if site.step is None or site.splat or not site.failure.actual.is_null:
+        return None
+    null = prefix(*site.position)
+    loop = next((loop for loop in reversed(context.enclosing_loops) if reads_loop(null, loop)), None)
+    if not isinstance(loop, For):
+        return None
+    whole = context.attribute.context_of(loop)
+    test = f"{context.one_line_of(null)} != null"
+    if loop.condition is None:
+        end = context.span(loop.body).end
+        if loop.grouping:
+            end += context.source_text[loop.body.end :].index("...") + len("...")
+        return replace_node(whole, with_replaced(whole, {Span(end, end): f" if {test}"}))
+
+    condition = whole.inside(loop.condition)
+    if condition.contains(context):
+        return None  # Older engines evaluate both sides of `&&`, so the test wouldn't protect the condition.
+    match condition.node:
+        case Conditional() | Binary(operator="||"):
+            test += f" && ({condition.text})"
+        case _:
+            test += f" && {condition.text}"
+    return replace_node(whole, with_replaced(whole, {condition.span(): test}))
 
 
 def null_splat_fix(splat: Splat) -> Fix | None:

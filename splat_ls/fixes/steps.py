@@ -41,6 +41,10 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         if not site.is_typo:
             yield from _from_element(site, outer, steps)
 
+    # A loop variable is the element itself. Only `each` and iterators have a `value`, so `s.value.zone` is `s.zone`.
+    if own and not own.is_block and at == 0 and site.name == "value" and not site.is_typo:
+        yield _without_value(site, own)
+
     if skipped := skipped_key(site):
         yield from own_element(context, skipped.collection, skipped.steps)
 
@@ -76,6 +80,16 @@ def _with_value(site: ErrorSite) -> Fix | None:
     if get_close_matches(site.name, ["value"]):
         return guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
     return proven(fix)
+
+
+def _without_value(site: ErrorSite, loop: Iteration) -> Fix | None:
+    """Returns the fix for `s.value.zone`, where `s` is a variable of a `for`."""
+    node, _ = site.position
+    steps = equivalent_steps(node, site.context.source_text, 1)
+    fix = replace_node(site.context, loop.element_code + steps)
+    if not steps and site.failure.actual.is_map:
+        return guess(fix, "the whole element")  # `tag.value` may just as well mean an attribute with another name.
+    return fix
 
 
 def _holds_attribute(splat: Splat, name: str) -> bool:
