@@ -106,7 +106,7 @@ def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
         # The loop fails, so the splat is a repair. In `try`, that would change the result.
         repair = None if context.enclosing_try else replace_node(context, new)
         return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
-    sources = list(_loop_sources(context))
+    sources = [source.value() for source in loop_sources(context)]
     if any(_try_tells_apart(context, source) for source in sources):
         return Refusal("The source may not be a list, and only a splat makes it one")
     splat = parse_expression(f"({new})")  # The parentheses allow line breaks.
@@ -197,10 +197,10 @@ def _type_shows(observer: str) -> Refusal:
     return Refusal(f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}")
 
 
-def _loop_sources(context: Context) -> Iterator[Value]:
+def loop_sources(context: Context) -> Iterator[Context]:
     """Yields the source of a `for`, then those of the loops that are its whole body."""
     while isinstance(loop := context.node, For):
-        yield context.value(loop.source)
+        yield context.inside(loop.source)
         context = context.inside(unwrap(loop.body))
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from splat_ls.conversions.conversions import loop_sources
 from splat_ls.ide.explain.call_sentence import call_sentence, is_in_pipeline
 from splat_ls.ide.explain.loop_sentence import loop_sentence
 from splat_ls.ide.explain.mistake import Mistake, find_caveat, find_mistake
 from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of, values_of
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
+from splat_ls.ide.explain.wording import quoted_code
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for
@@ -50,6 +52,9 @@ def explain(context: Context) -> Explanation:
     shape = shape_of(context)
     if explanation.sentence and is_untyped(context.value()) and not shape.is_type_by_default:
         shape = replace(shape, type=None)  # The sentence says as much.
+    if explanation.equivalent and (assumptions := _assumptions(context, explanation.equivalent)):
+        caveat = f"The code below does the same if {' and '.join(assumptions)}"
+        explanation = replace(explanation, sentence=". ".join(filter(None, (explanation.sentence, caveat))))
     return replace(explanation, shape=shape)
 
 
@@ -82,6 +87,20 @@ def equivalent_splat(context: Context, loop: For) -> str | None:
     if splat and context.by_default.value(splat).error and context.by_default.value(loop.source).is_map:
         return None  # `var.subnets` has no type, but its default is a map.
     return code
+
+
+def _assumptions(loop: Context, splat: str) -> list[str]:
+    """Returns what the splat of a `for` assumes about sources without a type, such as "`var.jobs` is a list".
+
+    A `for` takes both lists and maps, but `var.jobs[*].id` needs a list, and `values(var.jobs)[*].id` a map.
+    """
+    assumptions = []
+    for depth, source in enumerate(loop_sources(loop)):
+        if source.value().is_collection:
+            continue
+        kind = "map" if depth == 0 and splat.startswith("values(") else "list"
+        assumptions.append(f"{quoted_code(source) or 'the source'} is a {kind}")
+    return assumptions
 
 
 def _wrapped_map(splat: Splat) -> Explanation:

@@ -147,10 +147,10 @@ A list with `keys(item)` for each element of `var.group_labels`
 A list with `keys(l)` for each element of `var.group_labels`
 
 [for dest in var.destinations : dest.ip]
-A list with the `ip` of each destination
+A list with the `ip` of each destination. The code below does the same if `var.destinations` is a list
 
 [for public_ip in var.ips : public_ip.id]
-A list with the `id` of each public IP
+A list with the `id` of each public IP. The code below does the same if `var.ips` is a list
 
 [for zone in var.zones : zone if zone != "a"]
 A list with only the elements of `var.zones` where `zone != "a"`
