@@ -58,7 +58,9 @@ def shape_of(context: Context) -> Shape:
     if ends_up_secret(context):
         return Shape(type=None if isinstance(type_, Group) else type_)  # The names in a type are the secret's keys.
     shape = Shape(type=type_, value=telling_value(context))
-    if not common_value(context).is_wholly_known and (planned := planned_values(Plans(context).without_placeholders())):
+    plans = Plans(context)
+    may_say_more = not common_value(context).is_wholly_known or plans.picks_one_element
+    if may_say_more and (planned := planned_values(plans.without_placeholders())):
         shape = Shape(type=type_, planned=planned)
     is_alike = shape.planned is None or len(shape.planned.listings) == 1  # Environments may differ in their types, too.
     if is_alike and (written := written_type(context)):
