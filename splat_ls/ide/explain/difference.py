@@ -1,20 +1,26 @@
-"""Cuts long values to a line each, and keeps the way to what differs: `{ workers = { max_count = 5, … }, … }`."""
+"""Cuts the long values in a table, and keeps the way to what differs: `{ workers = { max_count = 5, … }, … }`."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from itertools import combinations
 from os.path import commonprefix
-from typing import Final
+from typing import Final, TypeAlias
 
-from splat_ls.value.outline import Group, Outline
+from splat_ls.value.outline import Entry, Group, Outline
+
+_Key: TypeAlias = str | int
+"""The name of an attribute, or the position of an element."""
 
 _WORD: Final = re.compile(r"\\.|[^\W_]+|.")
 """A part of a string that's better not cut: an escape, or a run of letters and digits."""
 _MIN_WIDTH: Final = len('"…a word…"')
 _MIN_ROOM: Final = 30
 """The least room that a second cut entry needs. In less, it would be mostly `…`."""
+_MIN_FILLER_ROOM: Final = 60
+"""The least room for a cut entry that tells no rows apart. Less room is better spent on whole entries."""
 _WIDENING: Final = 8
 """How many characters are added at a time, until equal lines differ."""
 
@@ -22,73 +28,104 @@ _WIDENING: Final = 8
 def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
     """Returns each outline in `width` characters. Lines only get wider if different values would look the same."""
     by_text = {str(outline): outline for outline in outlines}
-    lines = {text: _cut(outline, outlines, width) for text, outline in by_text.items()}
-    for texts in _same_lines(lines):  # Dev and test may only differ in another attribute than dev and prod.
-        alike = [by_text[text] for text in texts]
-        lines |= {text: _cut(by_text[text], alike, width) for text in texts}
+    lines = cut_rows(by_text, width)
     for room in range(width + _WIDENING, 3 * width, _WIDENING):
         for texts in _same_lines(lines):
-            lines |= {text: _cut(by_text[text], outlines, room) for text in texts}
-    return [lines[str(outline)] for outline in outlines]
+            wider = cut_rows(by_text, room)
+            lines |= {text: wider[text] for text in texts}
+    # As a last resort, rows that still look the same show other entries than the rest of the table.
+    for _ in outlines:
+        for texts in _same_lines(lines):
+            lines |= cut_rows({text: by_text[text] for text in texts}, 2 * width)
+    return [str(lines[str(outline)]) for outline in outlines]
 
 
-def _same_lines(lines: Mapping[str, str]) -> list[list[str]]:
+def cut_rows(rows: Mapping[str, Outline], width: int) -> dict[str, Outline]:
+    """Cuts each row to `width` characters. The keys of `rows` only identify the rows.
+
+    An entry is kept in all rows that have it, or in none. Otherwise, dev could show `web` and prod `worker`, and the
+    reader would compare the two.
+    """
+    groups = {row: outline for row, outline in rows.items() if isinstance(outline, Group)}
+    kept = _kept_entries(groups, width)
+    cut = dict(rows)
+    for row, outline in rows.items():
+        if len(str(outline)) <= width:
+            continue
+        if isinstance(outline, Group):
+            cut[row] = _only(outline, kept[row])
+        elif outline.startswith('"'):
+            cut[row] = _excerpt(outline, list(rows.values()), max(width, _MIN_WIDTH))
+    return cut
+
+
+def _same_lines(lines: Mapping[str, Outline]) -> list[list[str]]:
     """Returns the groups of texts that are cut to the same line."""
-    repeated = [line for line, count in Counter(lines.values()).items() if count > 1]
-    return [[text for text in lines if lines[text] == line] for line in repeated]
+    repeated = [line for line, count in Counter(map(str, lines.values())).items() if count > 1]
+    return [[text for text in lines if str(lines[text]) == line] for line in repeated]
 
 
-def _cut(outline: Outline, rows: Sequence[Outline], width: int) -> str:
-    """Returns the parts of an outline that fit: first those that tell it from the other rows, then more that vary."""
-    if len(str(outline)) <= width:
-        return str(outline)
-    if isinstance(outline, str):
-        return _excerpt(outline, rows, max(width, _MIN_WIDTH)) if outline.startswith('"') else outline
+def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Key, Outline]]:
+    """Returns the entries that fit into each row: first those that tell the rows apart, then more that vary."""
+    kept: dict[str, dict[_Key, Outline]] = {row: {} for row in groups}
+    columns = _varying_columns(groups)
 
-    alike = [row for row in rows if isinstance(row, Group)]
-    keys = _varying_keys(outline, alike)
-    kept: dict[str | int, str] = {}
-    for key in keys:
-        content = outline.contents[key]
-        still_alike = [row for row in alike if str(row.contents.get(key)) == str(content)]
-        if kept and len(still_alike) == len(alike):
-            continue  # It distinguishes no more rows than the kept entries do.
-        room = width - len(_only(outline, {**kept, key: ""}))
-        least_room = _MIN_ROOM if kept else _MIN_WIDTH
-        if room >= min(len(str(content)), least_room):
-            kept[key] = _cut(content, [row.contents[key] for row in alike if key in row.contents], room)
-        alike = still_alike
-    for key in keys:  # Fills the rest of the line with whole entries.
-        with_entry = {**kept, key: str(outline.contents[key])}
-        if len(_only(outline, with_entry)) <= width:
-            kept = with_entry
-    return _only(outline, kept)
+    def keep(key: _Key, least_room: int) -> bool:
+        """Adds an entry to the rows that have it, if it fits whole or gets `least_room`. Returns whether it did."""
+        column = columns[key]
+        room = width - max(len(str(_only(groups[row], {**kept[row], key: ""}))) for row in column)
+        if room < least_room and any(len(str(content)) > room for content in column.values()):
+            return False
+        for row, content in cut_rows(column, room).items():
+            kept[row][key] = content
+        return True
+
+    alike = list(combinations(groups, 2))
+    fillers = []
+    for key, column in columns.items():
+        still_alike = [(row, other) for row, other in alike if str(column.get(row)) == str(column.get(other))]
+        is_first = not all(kept[row] for row in column)
+        if not is_first and len(still_alike) == len(alike):
+            fillers.append(key)  # The entry distinguishes no more rows than the kept entries do.
+        elif keep(key, least_room=_MIN_WIDTH if is_first else _MIN_ROOM):
+            alike = still_alike
+    for key in fillers:
+        keep(key, least_room=_MIN_FILLER_ROOM)
+    return kept
 
 
-def _varying_keys(group: Group, rows: Sequence[Group]) -> list[str | int]:
-    """Returns the positions or names at which the rows differ. Short attributes with many values come first."""
-    texts = {key: {f"{key} = {row.contents.get(key)}" for row in rows} for key in group.contents}
+def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outline]]:
+    """Returns the positions or names at which the rows differ, each with its content in the rows that have it.
+
+    Attributes that all rows have come first, and among those the short ones with many values.
+    """
+    columns: dict[_Key, dict[str, Outline]] = {}
+    for row, group in groups.items():
+        for key, content in group.contents.items():
+            columns.setdefault(key, {})[row] = content
+    texts = {key: {f"{key} = {column.get(row)}" for row in groups} for key, column in columns.items()}
     varying = [key for key in texts if len(texts[key]) > 1] or list(texts)
 
-    def rank(key: str | int) -> float:
+    def rank(key: _Key) -> tuple[int, float]:
+        missing = len(groups) - len(columns[key])
         if isinstance(key, int):
-            return key
+            return missing, key
         width = max(map(len, texts[key]))
-        return width / len(texts[key])  # `size = 5` tells as many rows apart as a long `description`.
+        return missing, width / len(texts[key])  # `size = 5` tells as many rows apart as a long `description`.
 
-    return sorted(varying, key=rank)
+    return {key: columns[key] for key in sorted(varying, key=rank)}
 
 
-def _only(group: Group, kept: Mapping[str | int, str]) -> str:
+def _only(group: Group, kept: Mapping[_Key, Outline]) -> Group:
     """Returns a group with only some entries. Since positions matter in a list, each gap there gets a `…`."""
-    texts = []
+    entries = []
     for key in sorted(kept):
         if isinstance(key, int) and key > 0 and key - 1 not in kept:
-            texts.append("…")
-        texts.append(kept[key] if isinstance(key, int) else f"{key} = {kept[key]}")
+            entries.append(Entry("…"))
+        entries.append(Entry(kept[key], name="" if isinstance(key, int) else key))
     if len(kept) < len(group.entries) and len(group.entries) - 1 not in kept:
-        texts.append("…")
-    return group.around(texts)
+        entries.append(Entry("…"))
+    return Group(group.opener, entries, group.closer)
 
 
 def _excerpt(string: str, rows: Sequence[Outline], width: int) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from itertools import zip_longest
 from typing import Final, TypeAlias
 
-from splat_ls.ide.explain.difference import distinct_lines
+from splat_ls.ide.explain.difference import cut_rows, distinct_lines
 from splat_ls.module.known_instances import InstanceKey, InstanceKeys, Keyless
 from splat_ls.text.markup import visible
 from splat_ls.text.record import Record
@@ -17,6 +17,8 @@ from splat_ls.value.shown import string_code
 _NAMES_WIDTH: Final = 32
 _MIN_KEYS_WIDTH: Final = 40
 _MIN_VALUE_WIDTH: Final = 33
+_SHRINKING: Final = 0.85
+"""How much of their length the values keep at each attempt to fit them into the table."""
 
 
 class Words(Record):
@@ -47,7 +49,7 @@ class Listing(Record):
 
 
 def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height: int) -> list[str]:
-    """Returns a line for each environment and instance that fits. `skipped` environments weren't evaluated."""
+    """Returns a row for each environment and instance that fits. `skipped` environments weren't evaluated."""
     if len(listings) + bool(skipped) > height:
         skipped += sum(len(listing.environments) for listing in listings[height - 1 :])
         listings = listings[: height - 1]
@@ -70,8 +72,56 @@ def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height
     key_lines = _key_lines(keys, max(spare, _MIN_KEYS_WIDTH))
     columns = [_padded(column) for column in (names, key_lines) if any(column)]
     labels = [" ".join(parts) for parts in zip(*columns, strict=True)]
-    values = distinct_lines(cells, max(width - len(f"{labels[0]} = "), _MIN_VALUE_WIDTH))
-    return [f"{label} = {value}{note}" for label, value, note in zip(labels, values, notes, strict=True)] + footer
+    margin = " " * len(f"{labels[0]} = ")
+    values = _value_lines(cells, width=max(width - len(margin), _MIN_VALUE_WIDTH), height=height - len(footer))
+    lines = []
+    for label, (first, *rest), note in zip(labels, values, notes, strict=True):
+        lines.append(f"{label} = {first}")
+        lines += [margin + line for line in rest]
+        lines[-1] += note
+    return lines + footer
+
+
+def _value_lines(cells: Sequence[Outline], *, width: int, height: int) -> list[list[str]]:
+    """Returns the lines of each value. Long values wrap into the spare lines, and are cut until the table fits."""
+    by_text = {str(cell): cell for cell in cells}
+    spare_lines = height - len(cells)
+    length = min(max(map(len, by_text)), width * (1 + spare_lines))
+    while length > width:
+        cut = cut_rows(by_text, length)
+        values = [_wrapped(cut[str(cell)], width) for cell in cells]
+        lines = [line for value in values for line in value]
+        are_distinct = len(set(map(str, cut.values()))) == len(cut)
+        if are_distinct and len(lines) <= height and max(map(len, lines)) <= width:
+            return values
+        length = int(length * _SHRINKING)
+    return [[line] for line in distinct_lines(cells, width)]
+
+
+def _wrapped(outline: Outline, width: int, *, label: str = "", end: str = "") -> list[str]:
+    """Breaks a value between its entries. `label` comes before the value, and `end` after it."""
+    whole = f"{label}{outline}{end}"
+    if len(whole) <= width or isinstance(outline, str) or not outline.entries:
+        return [whole]
+    opener, closer = outline.around(["\n"]).split("\n")
+    entries = outline.entries
+    if len(entries) > 1 and entries[-1].content == "…":  # The `…` isn't worth a line of its own.
+        entries = entries[:-1]
+        closer = f", …{closer}"
+    indent = "  " if label else " " * len(opener)
+    lines: list[str] = []
+    is_line_open = False  # An entry with several lines shares none of them, so that its end is easy to see.
+    for entry in entries:
+        after = closer + end if entry is entries[-1] else ","
+        own = _wrapped(entry.content, width - len(indent), label=entry.label(), end=after)
+        if is_line_open and len(own) == 1 and len(f"{lines[-1]} {own[0]}") <= width:
+            lines[-1] += f" {own[0]}"
+        else:
+            lines += [indent + line for line in own]
+        is_line_open = len(own) == 1
+    if label:
+        return [label + outline.opener, *lines]
+    return [opener + lines[0].lstrip(), *lines[1:]]
 
 
 def _line_counts(listings: Sequence[Listing], height: int) -> list[int]:

@@ -79,14 +79,10 @@ Type: list(object({ key = string, vpc = string }))
 By default: [{ key = "dev-app", vpc = (string) }, { key = "prod-db", vpc = (string) }]"""
 NETWORK = """Each element of `var.networks`
 By default:
-["dev"]  = { cidr = "10.1.0.0/16", public = true, … }
-["prod"] = { cidr = "10.0.0.0/16", public = false, … }
-Type:
-object({
-  cidr    = string
-  public  = bool
-  subnets = list(object({ name = string, zone = string }))
-})"""
+["dev"]  = { cidr = "10.1.0.0/16", public = true,
+             subnets = [{ name = "app", zone = "a" }] }
+["prod"] = { cidr = "10.0.0.0/16", public = false,
+             subnets = [{ name = "db", zone = "b" }] }"""
 HOVERS = {
     "name, $0network in": NETWORK,
     "in $0network.subnets": NETWORK,

@@ -33,10 +33,16 @@ def table(tfvars, repetition=""):
     return markdown(tfvars, repetition).split("\n")[2:-1]
 
 
-@given(st.lists(VALUES, min_size=2, max_size=6, unique=True))
-def test_different_values_never_look_the_same(values):
+def rows(values):
+    """Returns what a table shows of each environment's value, with wrapped lines joined."""
     lines = table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)})
-    assert len({line.partition(" = ")[2] for line in lines}) == len(values)
+    assert len(lines) <= 10
+    return [row.partition(" = ")[2] for row in re.sub(r"\n +", " ", "\n".join(lines)).split("\n")]
+
+
+@given(st.lists(VALUES, min_size=2, max_size=10, unique=True))
+def test_different_values_never_look_the_same(values):
+    assert len(set(rows(values))) == len(values)
 
 
 @given(st.lists(VALUES, min_size=2, max_size=2, unique=True))
@@ -92,6 +98,22 @@ def test_values_keys_and_file_names_stay_text():
 def test_a_row_only_gets_wider_if_it_would_look_like_another():
     protection = "advanced_threat_protection_enabled"
     days = "number_of_days_to_keep_the_backups"
-    values = [f"{{ {protection} = {on}, {days} = {number} }}" for on in ("false", "true") for number in (1, 2)]
-    lines = table({f"envs/e{number}.tfvars": f"v = {value}" for number, value in enumerate(values)})
-    assert [line.partition(" = ")[2] for line in lines] == values
+    values = [f"{{ {protection} = {on}, {days} = {number} }}" for on in ("false", "true") for number in range(5)]
+    assert rows(values) == values
+
+
+def test_a_full_table_shows_the_way_to_what_differs():
+    values = [f'{{ system = "{LONG}", workers = {{ image = "{LONG}", size = {size} }} }}' for size in range(10)]
+    assert rows(values) == [f"{{ workers = {{ size = {size}, … }}, … }}" for size in range(10)]
+
+
+def test_cut_rows_compare_the_same_entries():
+    webs = [f'web = {{ image = "{LONG}", replicas = {number} }}' for number in range(10)]
+    values = [f"{{ {web} }}" for web in webs[:9]] + [f'{{ {webs[9]}, db = {{ image = "{"y" * 40}" }} }}']
+    assert rows(values)[8:] == ["{ web = { replicas = 8, … } }", "{ web = { replicas = 9, … }, … }"]
+
+
+def test_values_that_are_too_long_for_the_table_still_use_its_lines():
+    lines = table({f"envs/e{start}.tfvars": f"v = {list(range(start, 200))}" for start in range(2)})
+    assert len(lines) == 10
+    assert [number for number, line in enumerate(lines) if line.endswith(", …]")] == [4, 9]
