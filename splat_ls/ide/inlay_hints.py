@@ -8,14 +8,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from splat_ls.ide.cursor import is_plain_reference
 from splat_ls.ide.explain.plans import Plans, common_value, ends_up_secret
 from splat_ls.ide.explain.repetition import keys_outline
 from splat_ls.ide.explain.shape import is_worth_evaluating
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
-from splat_ls.semantic.references import leading_address
 from splat_ls.sources.declaration import Repetition
+from splat_ls.syntax.nodes import Conditional, Traversal, Variable
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record
 from splat_ls.text.span import Offset, Span
@@ -36,20 +37,23 @@ def inlay_hints(tree: Tree, module: Module, span: Span) -> Iterator[InlayHint]:
     """Yields the hints of the attributes that end in `span`. Other attributes are only evaluated if these read them."""
     module = module.for_file(tree)
     for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
+        section_start = tree.start_of[section]
         for placed in section.attributes():
-            end = tree.start_of[section] + placed.text_span.end
-            if not span.start <= end <= span.end:
+            if not span.start <= section_start + placed.text_span.end <= span.end:
                 continue
-            if placed.attribute.value is None or placed.attribute.has_invalid_splat:
+            value = placed.attribute.value
+            if value is None or placed.attribute.has_invalid_splat:
                 continue
             if label := _label(AttributeContext.of(module, placed).root.unwrapped):
-                yield InlayHint(end, label)
+                yield InlayHint(section_start + placed.span(value).end, label)  # That's before a trailing comment.
 
 
 def _label(root: Context) -> str | None:
     """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
     if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
         return None
+    if root.is_dynamic_for_each and isinstance(root.node, Conditional):
+        return None  # The `[1]` of `for_each = var.on ? [1] : []` isn't meant as a value.
     for_any_caller = common_value(root)
     if _outline(root, for_any_caller):
         return _listed(root, [for_any_caller])
@@ -60,9 +64,21 @@ def _label(root: Context) -> str | None:
     label = _listed(root, plans.values)
     if label is None or plans.reads_tfvars:
         return label
-    if (leading_address(root.node) or "").startswith("var."):
-        return None
-    return f"{label} by default" if plans.is_by_default else label
+    if _is_plain_variable(root):
+        return None  # In a shared module, most lines are like `size = var.size`, and would only repeat the defaults.
+    if not plans.is_by_default:
+        return label
+    if all(value.is_null or value.length == 0 for value in plans.values):
+        return None  # `[]` or null only says that a feature is off by default.
+    return f"{label} by default"
+
+
+def _is_plain_variable(root: Context) -> bool:
+    """Returns whether a node is a variable, or a part of one like `var.disk.size`."""
+    match root.node:
+        case Traversal(source=Variable(name="var"), steps=steps):
+            return is_plain_reference(root, steps)
+    return False
 
 
 def _listed(root: Context, values: Sequence[Value]) -> str | None:
