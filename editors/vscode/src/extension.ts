@@ -2,7 +2,7 @@
 
 import * as vscode from "vscode";
 import type { SplatClient } from "./languageClient";
-import { LANGUAGES, adopt } from "./languages";
+import { LANGUAGES, TFVARS, adopt } from "./languages";
 import { PythonError, serverOptions } from "./server";
 
 /** A server that dies is restarted, unless it has died this often within the period. */
@@ -32,7 +32,7 @@ export function activate(context: vscode.ExtensionContext): void {
     await stop().catch(() => undefined);
     try {
       const server = await serverOptions(context, output);
-      // Loaded only now because it takes 50 ms, and plain text files activate this extension too.
+      // Loaded only now because it takes 50 ms, and plain text and JSON files activate this extension too.
       const { createClient } = await import("./languageClient");
       const next = createClient(server, output);
       await next.start();
@@ -65,7 +65,7 @@ export function activate(context: vscode.ExtensionContext): void {
 
   async function opened(document: vscode.TextDocument): Promise<void> {
     await adopt(document, context.globalState);
-    if (started === undefined && vscode.languages.match(LANGUAGES, document) > 0) {
+    if (started === undefined && vscode.languages.match([...LANGUAGES, TFVARS], document) > 0) {
       await restart();
     }
   }
