@@ -1,5 +1,6 @@
 """Plants a marker in each kind of secret, and searches each kind of output for it."""
 
+import asyncio
 import json
 import logging
 import re
@@ -150,11 +151,20 @@ def outputs(splat_ls, files):
     yield from (("explain", (use, splat_ls(f"explain {shlex.quote(use)}"))) for use in USES)
     file = Editor(splat_ls.folder).open("main.tf", MAIN)
     yield "diagnostics", file.findings
+    yield "hints", asyncio.run(inlay_hints(splat_ls.folder))
     for word in re.finditer(r"(?<=[.\[])\w|for |\*|\w+\(|for_each|count|use_|input|name|[?!]|\b[kvo]\b", MAIN):
         yield "hover", file.ask("hover", word.start())
     for word in re.finditer(r"(?<=\.)(a|hunter3|id)\b|for |\*|join", MAIN):
         yield "completion", file.ask("completion", word.start())
         yield "actions", file.actions(word.start())
+
+
+async def inlay_hints(folder):
+    editor = Editor(folder, options={"inlayHints": {"enable": True}})
+    file = editor.open("main.tf", MAIN)
+    params = {"textDocument": {"uri": file.uri}, "range": file.range(0, len(MAIN))}
+    answer = await editor.answer(editor.request("textDocument/inlayHint", params))
+    return answer["result"]
 
 
 @pytest.mark.parametrize("source", SENSITIVE)
@@ -163,8 +173,8 @@ def test_nothing_shows_a_sensitive_value_or_its_keys(leaks, source):
 
 
 @pytest.mark.parametrize("source", TFVARS)
-def test_only_hovers_and_explain_show_tfvars(leaks, source):
-    assert leaks(TFVARS[source]).keys() == {"hover", "explain"}
+def test_only_hovers_hints_and_explain_show_tfvars(leaks, source):
+    assert leaks(TFVARS[source]).keys() == {"hover", "hints", "explain"}
 
 
 @pytest.mark.parametrize("source", PASSWORDS)

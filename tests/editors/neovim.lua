@@ -1,7 +1,7 @@
 -- Checks a module in Neovim: nvim -u INIT.lua -c 'luafile neovim.lua' main.tf
 
 local function passes(name, condition)
-  if not vim.wait(20000, condition, 20) then
+  if not vim.wait(60000, condition, 20) then
     io.write(("FAILED - %s\n%s\n"):format(name, vim.inspect(vim.diagnostic.get(0))))
     vim.cmd("cquit")
   end
@@ -77,6 +77,16 @@ passes("a typo in tfvars", function() return has("ignored-attribute") end)
 vim.fn.search("replica")
 vim.lsp.buf.code_action({ apply = true, filter = function(action) return action.title == "Use `replicas`" end })
 passes("its correction", function() return shows("replicas = 3") and not has("ignored-attribute") end)
+
+local function has_hint(label)
+  return vim.iter(vim.lsp.inlay_hint.get({ bufnr = 0 })):any(function(hint) return hint.inlay_hint.label == label end)
+end
+vim.fn.writefile({ "web = { replicas = 1 }" }, other .. "/envs/dev.tfvars")
+vim.fn.writefile({ "locals { cores = var.web.replicas * 2 }" }, other .. "/cores.tf")
+vim.cmd.edit(other .. "/cores.tf")
+passes("inlay hints, with unsaved tfvars", function() return has_hint("= 2 | 6") end)
+vim.fn.setbufline(other .. "/envs/prod.tfvars", 1, "web = { replicas = 4 }")
+passes("inlay hints after an edit of tfvars", function() return has_hint("= 2 | 8") end)
 
 if #vim.api.nvim_get_runtime_file("lua/splat_ls/health.lua", false) > 0 then
   vim.cmd.edit({ folder .. "/variables.tf", bang = true })

@@ -1,4 +1,5 @@
 // Edits a module in VS Code, from the first squiggle to a file fixed on save.
+// A second window starts with a tfvars file, and shows inlay hints.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,13 +18,14 @@ const WORKERS = `resource "terraform_data" "worker" { for_each = toset(["a", "b"
 output "inputs" { value = terraform_data.worker[*].input }
 `;
 
+const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
+
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");
   const line = (text) => editor.locator(".view-line", { hasText: text });
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
   const toast = (text) => page.locator(".notification-toast", { hasText: text });
   const configure = (settings) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(settings));
-  const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
   mkdirSync(path.join(folder, ".vscode"));
 
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" }).dblclick();
@@ -159,4 +161,34 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await toast("Python 3.10 or newer").waitFor();
   await picture("python");
   step("message without Python");
+});
+
+await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pictures }, async (page, folder) => {
+  const line = (text) => page.locator(".monaco-editor .view-line", { hasText: text });
+  const inExplorer = (name) => page.locator(".explorer-folders-view .monaco-list-row", { hasText: name });
+  const write = (file, text) => writeFileSync(path.join(folder, file), text);
+  mkdirSync(path.join(folder, ".vscode"));
+  write("envs/test.tfvars", 'env = ["test"]\n');
+  write("main.tf", 'locals {\n  url = "https://${var.env}.example.com"\n}\n');
+
+  await inExplorer("envs").click();
+  await inExplorer("test.tfvars").dblclick();
+  await page.locator(".squiggly-error, .squiggly-warning").waitFor();
+  step("findings in a tfvars file, before any other file is opened");
+
+  write("envs/test.tfvars", 'env = "dev"\n');
+  await line('env = "dev"').waitFor();
+  await inExplorer("main.tf").dblclick();
+  await line("url =").waitFor();
+  write(".vscode/settings.json", '{ "splatLs.inlayHints.enable": true }');
+  // By its own default, VS Code would cut this hint after 43 characters.
+  await line('= "https://dev.example.com" | "https://prod.example.com"').waitFor();
+  await page.screenshot({ path: path.join(pictures, "hints.png") });
+  step("inlay hints");
+
+  write("envs/prod.tfvars", 'env = "live"\n');
+  await line("live.example.com").waitFor();
+  write(".vscode/settings.json", "{}");
+  await line("live.example.com").waitFor({ state: "detached" });
+  step("inlay hints follow tfvars and the setting");
 });
