@@ -34,9 +34,9 @@ locals { a = [for s in var.apps : s.health.path if s.port > 0] }
 #> manual: Use `[for s in var.apps : s.health.path if s.health != null && s.port > 0]` for the whole loop
 
 variable "apps" { default = { web = { port = 80, health = { path = "/" } }, job = { port = 1, health = null } } }
-locals { a = [for s in var.apps : s.health.path if s.port == 1 || s.port == 80] }
+locals { a = [for s in var.apps : s.health.path if s.port > 0 || false] }
 #>                                ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
-#> manual: Use `…n var.apps : s.health.path if s.health != null && (s.port == 1 || s.port == 80)]` for the whole loop
+#> manual: Use `[for s in var.apps : s.health.path if s.health != null && (s.port > 0 || false)]` for the whole loop
 
 ### The filter belongs to the loop whose element has the null
 variable "apps" { default = { web = { health = { path = "/" } }, job = { health = null } } }
@@ -59,6 +59,7 @@ locals {
   apps = { web = { health = { path = "/" } }, job = { health = null } }
   a    = [for s in local.apps : s.health.path]
 #>                              ^^^^^^^^^^^^^ error type-mismatch: `s.health` is null
+#> manual: Use `[for s in local.apps : s.health.path if s.health != null]` for the whole loop
 }
 
 ### A call passes the null
@@ -71,3 +72,13 @@ module "m" {
 #- m/main.tf
 variable "apps" { type = list(object({ health = optional(object({ path = string })) })) }
 output "paths" { value = [for s in var.apps : s.health.path] }
+
+### An optional object is a condition
+variable "apps" { type = map(object({ health = optional(object({ path = string })) })) }
+locals { a = [for name, s in var.apps : name if s.health] }
+#>                                              ^^^^^^^^ warning type-mismatch: A condition must be a bool, not an object
+#> manual: Use `s.health != null`
+
+### A map as a condition may be meant as a test for elements
+locals { a = [for name, s in var.sites : name if s.tags] }
+#>                                               ^^^^^^ warning type-mismatch: A condition must be a bool, not a map
