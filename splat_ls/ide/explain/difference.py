@@ -89,8 +89,10 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
             fillers.append(key)  # The entry distinguishes no more rows than the kept entries do.
         elif keep(key, least_room=_MIN_WIDTH if is_first else _MIN_ROOM):
             alike = still_alike
+    full_rows: set[str] = set()  # Trying every element of a long list would take most of a second.
     for key in fillers:
-        keep(key, least_room=_MIN_FILLER_ROOM)
+        if full_rows.isdisjoint(columns[key]) and not keep(key, least_room=_MIN_FILLER_ROOM):
+            full_rows.update(columns[key])
     return kept
 
 

@@ -85,8 +85,9 @@ def table_lines(listings: Sequence[Listing], skipped: int, *, width: int, height
 def _value_lines(cells: Sequence[Outline], *, width: int, height: int) -> list[list[str]]:
     """Returns the lines of each value. Long values wrap into the spare lines, and are cut until the table fits."""
     by_text = {str(cell): cell for cell in cells}
-    spare_lines = height - len(cells)
-    length = min(max(map(len, by_text)), width * (1 + spare_lines))
+    length = max(map(len, by_text))
+    while sum(min(len(str(cell)), length) for cell in cells) > width * height:
+        length = int(length * _SHRINKING)  # More text can't fit, however it's wrapped.
     while length > width:
         cut = cut_rows(by_text, length)
         values = [_wrapped(cut[str(cell)], width) for cell in cells]
