@@ -10,7 +10,7 @@ They run apart from the other rules, once for each top-level block:
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from splat_ls.lint.attribute_checker import Unchecked
 from splat_ls.lint.finding import Finding, Placed
@@ -19,20 +19,26 @@ from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import MAX_FIXES
 from splat_ls.module.module import Module
-from splat_ls.syntax.items import Block
-from splat_ls.syntax.tree import Tree
+from splat_ls.sources.interruption import checkpoint
+from splat_ls.syntax.items import Block, Section
+from splat_ls.text.span import Offset
 
 
 def check_names(
-    tree: Tree, module: Module, rules: Sequence[Rule], settings: Settings, unchecked: list[Unchecked]
+    starts: Mapping[Section, Offset],
+    module: Module,
+    rules: Sequence[Rule],
+    settings: Settings,
+    unchecked: list[Unchecked],
 ) -> list[Placed]:
-    """Returns a finding for each use of a wrong name in a file.
+    """Returns a finding for each use of a wrong name in some sections, which are given with their `starts`.
 
     A crash is added to `unchecked`, unless that has one already: a bug in the parser breaks all rules alike.
     """
     name_rules = [rule for rule in rules if rule.category is Category.NAMES]
     found: list[Placed] = []
-    for section, start in tree.start_of.items():
+    for section, start in starts.items():
+        checkpoint()
         if section.block is None:
             continue
         try:
