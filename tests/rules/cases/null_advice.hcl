@@ -11,13 +11,16 @@ output "a" { value = templatefile("a.tftpl", { id = local.id }) }
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.maybe.id }) }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.maybe[0].id`
+#> update: Use `terraform_data.maybe[0].id`
+#> guess: Use `terraform_data.maybe[*].id` (if the template takes a list)
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.off.id }) }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> guess: Use `terraform_data.off[*].id` (if the template takes a list)
 
 locals { id = terraform_data.off.id }
 #>            ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> guess: Use `terraform_data.off[*].id` (if the template takes a list)
 output "a" { value = templatefile("a.tftpl", { id = local.id }) }
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.enabled[0].id }) }
@@ -33,6 +36,7 @@ output "a" { value = var.off ? templatefile("a.tftpl", { id = local.id }) : "" }
 locals { id = terraform_data.maybe.id }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> guess: Use `terraform_data.maybe[*].id` (if the template takes a list)
 output "a" { value = var.on ? templatefile("a.tftpl", { id = local.id }) : "" }
 
 ### The template gets a list, or something else takes the null
