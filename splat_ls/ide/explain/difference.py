@@ -100,13 +100,14 @@ def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outlin
     """Returns the positions or names at which the rows differ, each with its content in the rows that have it.
 
     Attributes that all rows have come first, and among those the short ones with many values.
+    The equal entries follow if a row has no others. Otherwise, dev would be `{ … }` if prod only adds an entry.
     """
     columns: dict[_Key, dict[str, Outline]] = {}
     for row, group in groups.items():
         for key, content in group.contents.items():
             columns.setdefault(key, {})[row] = content
     texts = {key: {f"{key} = {column.get(row)}" for row in groups} for key, column in columns.items()}
-    varying = [key for key in texts if len(texts[key]) > 1] or list(texts)
+    varying = [key for key in texts if len(texts[key]) > 1]
 
     def rank(key: _Key) -> tuple[int, float]:
         missing = len(groups) - len(columns[key])
@@ -115,7 +116,10 @@ def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outlin
         width = max(map(len, texts[key]))
         return missing, width / len(texts[key])  # `size = 5` tells as many rows apart as a long `description`.
 
-    return {key: columns[key] for key in sorted(varying, key=rank)}
+    keys = sorted(varying, key=rank)
+    if any(group.contents.keys().isdisjoint(varying) for group in groups.values()):
+        keys += sorted((key for key in texts if len(texts[key]) == 1), key=rank)
+    return {key: columns[key] for key in keys}
 
 
 def _only(group: Group, kept: Mapping[_Key, Outline]) -> Group:

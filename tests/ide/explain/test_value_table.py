@@ -117,3 +117,9 @@ def test_values_that_are_too_long_for_the_table_still_use_its_lines():
     lines = table({f"envs/e{start}.tfvars": f"v = {list(range(start, 200))}" for start in range(2)})
     assert len(lines) == 10
     assert [number for number, line in enumerate(lines) if line.endswith(", …]")] == [4, 9]
+
+
+def test_a_row_shows_the_shared_entries_if_another_row_only_adds_to_them():
+    shorter, longer = rows([list(range(200)), list(range(201))])
+    assert shorter.startswith("[0, 1, 2, ")
+    assert longer == shorter.replace("…]", "…, 200]")
