@@ -29,8 +29,8 @@ def findings(text: str) -> list[tuple[int, str]]:
     ("text", "expected"),
     [
         ("", []),
-("value = 1\nvalue = [for o in var.a : p.id]", [(1, "unknown-name")]),
-('variable "a" {}\nvariable "a" {}', [(1, "duplicate-name")]),
+        ("value = 1\nvalue = [for o in var.a : p.id]", [(1, "unknown-name")]),
+        ('variable "a" {}\nvariable "a" {}', [(1, "duplicate-name")]),
         ("var.a.*.id # A comment.", [(0, "legacy-splat")]),
         ("var.a.[*]", [(0, "invalid-splat")]),
         ("a = 1\n\nb = {\n  c = var.a.*.id\n}\nvar.a.0\n", [(3, "legacy-splat"), (5, "legacy-index")]),
@@ -55,7 +55,7 @@ def test_fragments(text, expected):
         ("locals {\n  a\n}", 1, "expected `name = value` or a block"),
         ("locals {\n  a = 1\n", 0, "this block isn't closed"),
         ("locals {\n}\n}", 2, "unexpected `}`, expected a value"),
-("[for s in x : s => 1]", 0, "`=>` needs braces instead of brackets: `{ for … }`"),
+        ("[for s in x : s => 1]", 0, "`=>` needs braces instead of brackets: `{ for … }`"),
     ],
 )
 def test_syntax_errors(text, line, reason):
