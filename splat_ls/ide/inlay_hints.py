@@ -5,7 +5,7 @@ A hint stays on the screen, so it shows less than a hover: only short values, an
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.ide.cursor import is_plain_reference
@@ -16,10 +16,10 @@ from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.sources.declaration import Repetition
+from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Conditional, Traversal, Variable
-from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record
-from splat_ls.text.span import Offset, Span
+from splat_ls.text.span import Offset
 from splat_ls.value.outline import Outline
 from splat_ls.value.shown import value_outline
 from splat_ls.value.value import Value
@@ -33,19 +33,15 @@ class InlayHint(Record):
     label: str
 
 
-def inlay_hints(tree: Tree, module: Module, span: Span) -> Iterator[InlayHint]:
-    """Yields the hints of the attributes that end in `span`. Other attributes are only evaluated if these read them."""
-    module = module.for_file(tree)
-    for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
-        section_start = tree.start_of[section]
-        for placed in section.attributes():
-            if not span.start <= section_start + placed.text_span.end <= span.end:
-                continue
-            value = placed.attribute.value
-            if value is None or placed.attribute.has_invalid_splat:
-                continue
-            if label := _label(AttributeContext.of(module, placed).root.unwrapped):
-                yield InlayHint(section_start + placed.span(value).end, label)  # That's before a trailing comment.
+def inlay_hint(module: Module, section_start: Offset, placed: PlacedAttribute) -> InlayHint | None:
+    """Returns the hint of an attribute. `module` is the result of `Module.for_file`."""
+    value = placed.attribute.value
+    if value is None or placed.attribute.has_invalid_splat:
+        return None
+    label = _label(AttributeContext.of(module, placed).root.unwrapped)
+    if label is None:
+        return None
+    return InlayHint(section_start + placed.span(value).end, label)  # That's before a trailing comment.
 
 
 def _label(root: Context) -> str | None:

@@ -9,11 +9,12 @@ from functools import partial
 
 from lsprotocol import types
 
-from splat_ls.ide.inlay_hints import InlayHint, inlay_hints
+from splat_ls.ide.inlay_hints import InlayHint, inlay_hint
 from splat_ls.server import to_lsp
 from splat_ls.server.file import File
 from splat_ls.server.notices import Notices
 from splat_ls.server.scheduler import Scheduler
+from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span
 from splat_ls.workspace.workspace import Workspace
@@ -42,16 +43,18 @@ class InlayHints:
         mapper = file.mapper
         answer: asyncio.Future[list[InlayHint]] = asyncio.get_running_loop().create_future()
 
-        def hints_at(end: Offset) -> list[InlayHint]:
+        def step(section_start: Offset, placed: PlacedAttribute) -> InlayHint | None:
             if file.tree is not tree:
                 answer.cancel()
-                return []
-            return self._hints_at(file, end)
+                return None
+            return self._hint(file, section_start, placed)
 
         def job() -> Iterator[None]:
             hints = []
-            for end in _attribute_ends(tree, mapper.span(range_)):
-                hints += yield from self._scheduler.run_step(partial(hints_at, end))
+            for section_start, placed in _attributes_ending_in(tree, mapper.span(range_)):
+                hint = yield from self._scheduler.run_step(partial(step, section_start, placed))
+                if hint:
+                    hints.append(hint)
                 yield
                 if answer.cancelled():
                     return
@@ -88,15 +91,15 @@ class InlayHints:
         if any(fingerprint != old[file] for file, fingerprint in self._fingerprints.items()):
             self._refresh()
 
-    def _hints_at(self, file: File, end: Offset) -> list[InlayHint]:
+    def _hint(self, file: File, section_start: Offset, placed: PlacedAttribute) -> InlayHint | None:
         try:
-            return list(inlay_hints(file.tree, file.module, Span(end, end)))
+            return inlay_hint(file.module.for_file(file.tree), section_start, placed)
         except RecursionError:
-            return []  # The check of the file reports that the value is too deeply nested.
+            return None  # The check of the file reports that the value is too deeply nested.
         except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other hints.)
             self._notices.add_crash(f"An inlay hint in {file.path} is missing", error)
             self._notices.flush()
-            return []
+            return None
 
     def _fingerprint(self, file: File) -> object:
         """Returns all that a file's hints depend on, except its own text. Editors ask again when that changes."""
@@ -107,10 +110,10 @@ class InlayHints:
         return other_files, sources.environments.candidates
 
 
-def _attribute_ends(tree: Tree, span: Span) -> Iterator[Offset]:
-    """Yields the places in a span that can have a hint."""
+def _attributes_ending_in(tree: Tree, span: Span) -> Iterator[tuple[Offset, PlacedAttribute]]:
+    """Yields each attribute that ends in a span, with the start of its section."""
     for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
+        section_start = tree.start_of[section]
         for placed in section.attributes():
-            end = tree.start_of[section] + placed.text_span.end
-            if span.start <= end <= span.end:
-                yield end
+            if span.start <= section_start + placed.text_span.end <= span.end:
+                yield section_start, placed

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from splat_ls.ide.inlay_hints import inlay_hints
+from splat_ls.ide.inlay_hints import inlay_hint
 from splat_ls.text.span import Span, TextEdit, apply_edits
 from tests.module.support import module_with_environments
 
@@ -27,11 +27,14 @@ ENVIRONMENTS = {
 }
 
 
-def check_hints(marked, tfvars=(), span=None):
+def check_hints(marked, tfvars=()):
     text = re.sub("«.*?»", "", marked)
     module = module_with_environments({"variables.tf": VARIABLES, "main.tf": text, **dict(tfvars)})
-    hints = inlay_hints(module.files["main.tf"], module, span or Span(0, len(text)))
-    assert apply_edits(text, [TextEdit(Span(hint.offset, hint.offset), f"«{hint.label}»") for hint in hints]) == marked
+    edits = []
+    for section, start in module.files["main.tf"].start_of.items():
+        hints = [inlay_hint(module, start, placed) for placed in section.attributes()]
+        edits += [TextEdit(Span(hint.offset, hint.offset), f"«{hint.label}»") for hint in hints if hint]
+    assert apply_edits(text, edits) == marked
 
 
 @pytest.mark.parametrize(
@@ -101,7 +104,3 @@ def test_no_hint(marked):
 )
 def test_a_hint_follows_the_last_line_of_its_value(marked):
     check_hints(marked)
-
-
-def test_only_attributes_that_end_in_the_range_get_hints():
-    check_hints("locals {\n  a = 1 + 1\n  b = 2 + 2«= 4»\n  c = 3 + 3\n}\n", span=Span(28, 40))

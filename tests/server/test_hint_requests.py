@@ -146,8 +146,8 @@ async def test_hints_wait_for_the_findings_of_an_edit(tmp_path):
 
 
 async def test_a_crash_only_costs_one_hint(tmp_path, monkeypatch, caplog):
-    broken = Mock(side_effect=[KeyError(), [InlayHint(0, "= 3")]])
-    monkeypatch.setattr("splat_ls.server.hint_requests.inlay_hints", broken)
+    broken = Mock(side_effect=[KeyError(), InlayHint(0, "= 3")])
+    monkeypatch.setattr("splat_ls.server.hint_requests.inlay_hint", broken)
     editor = Editor(tmp_path, options=ON)
     assert await labels(editor, editor.open("main.tf", TEXT)) == ["= 3"]
     (message,) = editor.messages
