@@ -6,6 +6,7 @@ import asyncio
 from collections import deque
 from collections.abc import Callable, Iterator
 from functools import partial
+from typing import TypeAlias
 
 from lsprotocol import types
 
@@ -19,6 +20,8 @@ from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span
 from splat_ls.workspace.workspace import Workspace
 
+_Answer: TypeAlias = asyncio.Future[list[InlayHint]]
+
 
 class InlayHints:
     """Computes hints in the background, like findings, because Neovim asks for the whole file after each keystroke."""
@@ -30,7 +33,7 @@ class InlayHints:
         self._notices = notices
         self._scheduler = scheduler
         self._refresh = refresh
-        self._jobs: deque[Iterator[None]] = deque()  # One for each unanswered request.
+        self._jobs: deque[tuple[Iterator[None], _Answer]] = deque()  # One for each unanswered request.
         self._is_paused = False
         self._fingerprints: dict[File, object] = {}  # For each file whose hints the editor has asked for.
 
@@ -41,7 +44,7 @@ class InlayHints:
             return []
         tree = file.tree
         mapper = file.mapper
-        answer: asyncio.Future[list[InlayHint]] = asyncio.get_running_loop().create_future()
+        answer: _Answer = asyncio.get_running_loop().create_future()
 
         def step(section_start: Offset, placed: PlacedAttribute) -> InlayHint | None:
             if file.tree is not tree:
@@ -61,7 +64,7 @@ class InlayHints:
             if not answer.cancelled():
                 answer.set_result(hints)
 
-        self._jobs.append(job())
+        self._jobs.append((job(), answer))
         if not self._is_paused:
             self._scheduler.start(self._run_jobs())
         return [to_lsp.inlay_hint(hint, mapper) for hint in await answer]
@@ -79,8 +82,15 @@ class InlayHints:
 
     def _run_jobs(self) -> Iterator[None]:
         while self._jobs:
-            for _ in self._jobs[0]:  # `yield from` would close the job at a pause.
-                yield
+            job, answer = self._jobs[0]
+            try:
+                for _ in job:  # `yield from` would close the job at a pause.
+                    yield
+            except Exception as error:  # noqa: BLE001 (A bug of ours mustn't leave a request unanswered.)
+                self._notices.add_crash("Inlay hints are missing", error)
+                self._notices.flush()
+                if not answer.cancelled():
+                    answer.set_result([])
             self._jobs.popleft()
         self._refresh_if_stale()
 

@@ -153,3 +153,13 @@ async def test_a_crash_only_costs_one_hint(tmp_path, monkeypatch, caplog):
     (message,) = editor.messages
     assert message.endswith("main.tf is missing because of an internal error (KeyError).")
     caplog.clear()
+
+
+async def test_a_crash_between_two_hints_leaves_no_request_unanswered(tmp_path, monkeypatch, caplog):
+    monkeypatch.setattr("splat_ls.server.hint_requests._attributes_ending_in", Mock(side_effect=KeyError))
+    editor = Editor(tmp_path, options=ON)
+    file = editor.open("main.tf", TEXT)
+    file.edit((0, 0, "\n"))  # The requests now wait, and run in the background.
+    assert await asyncio.gather(labels(editor, file), labels(editor, file)) == [[], []]
+    assert editor.messages == ["splat-ls: Inlay hints are missing because of an internal error (KeyError)."]
+    caplog.clear()
