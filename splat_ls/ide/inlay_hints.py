@@ -52,7 +52,8 @@ def _label(root: Context) -> str | None:
         return None  # The `[1]` of `for_each = var.on ? [1] : []` isn't meant as a value.
     for_any_caller = common_value(root)
     if _outline(root, for_any_caller):
-        return _listed(root, [for_any_caller])
+        # The value leaves out the instances that fail, as `each.value.size` does if one element has no `size`.
+        return None if Plans(root).failing else _listed(root, [for_any_caller])
 
     plans = Plans(root).without_placeholders()
     if not plans.is_complete:

@@ -85,6 +85,7 @@ def test_defaults(marked):
         'resource "a" "four_values" {\n  count = 4\n  x = count.index\n}',
         'resource "a" "too_many_to_evaluate" {\n  count = 150\n  x = count.index < 140\n}',
         'resource "a" "b" {\n  dynamic "c" { for_each = var.servers == 0 ? [1] : [] }\n}',
+        'resource "a" "fails_for_b" {\n  for_each = { a = { x = 1 }, b = {} }\n  y = "v${each.value.x}"\n}',
         "locals { invalid = var.hosts.[*].name }",
     ],
 )
