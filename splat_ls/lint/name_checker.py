@@ -56,6 +56,8 @@ def name_findings(block: Block, module: Module, rules: Sequence[Rule], settings:
         if severity is Severity.OFF:
             continue
         for violation in rule.check_names(block, module):
+            if module.sources.completeness.has_merge_conflict:
+                return
             menu = violation.menu
             yield Finding(
                 rule.code,

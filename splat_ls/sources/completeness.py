@@ -8,6 +8,7 @@ A declaration can be out of sight for two reasons:
 
 from __future__ import annotations
 
+import re
 from functools import cached_property
 from typing import Final
 
@@ -40,11 +41,18 @@ class Completeness:
         variables = [address for address in undeclared if address.startswith("var.")]
         return len(variables) <= _MAX_UNDECLARED_VARIABLES
 
+    @cached_property
+    def has_merge_conflict(self) -> bool:
+        """Whether the files mix two versions of the module, so that names may be missing or declared twice."""
+        return any("<<<<<<<" in section.text for tree in self._trees for section in tree.broken_sections)
+
     def may_hide(self, name: str) -> bool:
         """Returns whether broken code may declare a name, such as the `zones` of `var.zones`."""
         if any(map(is_module_file, self._index.unreadable)):
             return True
-        return any(name in code for code in self._broken_code)
+        # After a dot, the name is only being used, as in `var.zones`.
+        declaration = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-])")
+        return any(declaration.search(code) for code in self._broken_code)
 
     @cached_property
     def _broken_code(self) -> list[str]:

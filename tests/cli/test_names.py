@@ -124,6 +124,14 @@ def test_broken_code_only_hides_the_names_in_it(splat_ls, broken):
     assert found(splat_ls, text) == ["`local.other` isn't declared"]
 
 
+def test_a_half_typed_line_does_not_hide_the_uses_in_its_block(splat_ls):
+    assert found(splat_ls, WHOLE + "locals {\n  a = var.account\n  b\n}\n") == ["`var.account` isn't declared"]
+
+
+def test_a_merge_conflict_is_only_a_syntax_error(splat_ls):
+    assert found(splat_ls, f"{WHOLE}<<<<<<< HEAD\n{reading('var.old')}=======\n{reading('2')}>>>>>>> main\n") == []
+
+
 def test_an_unreadable_file_may_declare_anything(splat_ls):
     assert found(splat_ls, WHOLE + reading("var.account") + "#- more.tf.json\n{") == []
 
