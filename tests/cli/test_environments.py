@@ -247,6 +247,14 @@ def test_the_summary_counts_tfvars_without_a_module(splat_ls, options, files, se
     assert (ran.status, ran.out.strip()) == (0, f"No findings in 1 file. {sentence}".strip())
 
 
+def test_tfvars_are_found_in_a_repository_unless_git_ignores_them(splat_ls):
+    splat_ls.write({"app/main.tf": SWITCH, "app/envs/dev.tfvars": OFF})
+    splat_ls.write({"a.tfvars": ON, "b.tfvars.json": "{}", "mine.tfvars": ON, ".gitignore": "mine.tfvars"})
+    subprocess.run(["git", "init", "-q"], check=True)
+    assert splat_ls("check app/envs").status == 1
+    assert "2 tfvars files belong to no module" in splat_ls("check").out
+
+
 def test_tfvars_beside_shared_declarations_have_no_module(splat_ls):
     splat_ls.write({"app/main.tf": "", "envs/variables.tf": 'variable "on" {}', "envs/a.tfvars": ON})
     (splat_ls.folder / "app/variables.tf").symlink_to("../envs/variables.tf")
