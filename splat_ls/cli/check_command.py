@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 from collections.abc import Iterable, Sequence
 
 import click
@@ -20,11 +19,11 @@ from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
+from splat_ls.cli.recommended_fix import recommended_fix
 from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
 from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
-from splat_ls.sources.file_names import is_unnamed_pipe
 from splat_ls.text.markup import visible
 
 
@@ -71,7 +70,7 @@ def check_command(options: CheckOptions) -> int:
             file_count,
             len(coverage.environments),
             has_baseline=options.baseline is not None,
-            fix_command=_fix_command(options),
+            fix_command=recommended_fix(reports, paths, options),
         )
         if not options.var_files and (hint := var_file_hint(reports, coverage.called)):
             last_line += f" {hint}"
@@ -88,20 +87,6 @@ def check_command(options: CheckOptions) -> int:
         return 2
     fails = any(report.finding.severity.reaches(Severity(options.fail_level)) for report in reports)
     return 1 if fails and not options.exit_zero else 0
-
-
-def _fix_command(options: CheckOptions) -> str:
-    """Returns a `fix` command with the rules, settings and variables of this check, to get the same findings."""
-    words = ["splat-ls", "fix"]
-    if options.select:
-        words += ["--select", ",".join(options.select)]
-    if options.ignore:
-        words += ["--ignore", ",".join(options.ignore)]
-    if options.config:
-        words += ["--config", shown_path(options.config)]
-    for var_file in options.var_files:
-        words += ["--var-file", "FILE" if is_unnamed_pipe(var_file.path) else shown_path(var_file.path)]
-    return shlex.join(words)
 
 
 def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:

@@ -84,7 +84,7 @@ OPEN = "locals {\n  a = [\n    x[*].a\n    b\n  ]\n}\n"
         pytest.param({}, "", 0, "", "warning: No Terraform or OpenTofu files to check\n", id="nothing to check"),
         pytest.param(FILES, "gone.tf", 2, "", "error: gone.tf: No such file or folder\n", id="no such file"),
         pytest.param(
-            FILES, "gone.tf old.tf", 2, OLD_FINDING + ONE, "error: gone.tf: No such file or folder\n", id="errors win"
+            FILES, "gone.tf .", 2, OLD_FINDING + ONE, "error: gone.tf: No such file or folder\n", id="errors win"
         ),
         pytest.param(
             {"a.tf": OPEN},

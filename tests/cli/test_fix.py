@@ -152,6 +152,32 @@ output "c" { value = split("-", "a-b").0 }
     assert fixed_by(splat_ls, f"{arguments} --unsafe") == int(more)
 
 
+@pytest.mark.parametrize(
+    ("checked", "recommended"),
+    [
+        ("app", "app"),
+        ("app/main.tf app/clean.tf", "app/main.tf"),
+        ("app/envs", "app/main.tf"),
+        ("--modules app/clean.tf", "app/main.tf"),
+        ("--files-from list.txt", "app"),
+        ("--exclude 'vendor/**'", "--exclude 'vendor/**'"),
+        (". --extend-exclude vendor --no-gitignore", "--extend-exclude vendor --no-gitignore"),
+    ],
+)
+def test_the_recommended_command_only_fixes_what_was_checked(splat_ls, checked, recommended):
+    module = 'variable "a" {}\noutput "a" { value = var.a.*.id }\n'
+    splat_ls.write({"app/main.tf": module, "app/clean.tf": "", "app/envs/dev.tfvars": "a = []"})
+    splat_ls.write({"vendor/main.tf": module, "list.txt": "app"})
+    assert splat_ls(f"check {checked}").out.endswith(f"It can be fixed with `splat-ls fix {recommended}`.\n")
+    assert fixed_by(splat_ls, recommended) == 1
+    assert splat_ls(f"check {checked}").status == 0
+
+
+def test_the_recommended_command_reads_standard_input_too(splat_ls):
+    ran = splat_ls("check --stdin-filename a.tf", "locals { a = var.a.*.id }")
+    assert ran.out.endswith("`splat-ls fix --stdin-filename a.tf -`.\n")
+
+
 def fixed_by(splat_ls: CommandLine, options: str) -> int:
     fixed = re.search(r"^Fixed (\d+)", splat_ls(f"fix {options}").out, re.MULTILINE)
     return int(fixed[1]) if fixed else 0

@@ -1,0 +1,52 @@
+"""The `fix` command that the summary of `check` recommends."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from collections.abc import Sequence
+from pathlib import PurePath
+
+from splat_ls.cli.options import FileOptions
+from splat_ls.cli.report import Report, shown_path
+from splat_ls.cli.targets import STDIN
+from splat_ls.sources.file_names import is_unnamed_pipe
+
+
+def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: FileOptions) -> str:
+    """Returns a command that gets the same findings as a check of `paths`, and leaves unchecked files alone."""
+    words = ["splat-ls", "fix"]
+    if options.select:
+        words += ["--select", ",".join(options.select)]
+    if options.ignore:
+        words += ["--ignore", ",".join(options.ignore)]
+    if options.exclude is not None:  # An empty `--exclude` replaces the setting too.
+        words += ["--exclude", ",".join(options.exclude)]
+    if options.extend_exclude:
+        words += ["--extend-exclude", ",".join(options.extend_exclude)]
+    if options.with_ignored:
+        words.append("--no-gitignore")
+    if options.config:
+        words += ["--config", shown_path(options.config)]
+    for var_file in options.var_files:
+        words += ["--var-file", "FILE" if is_unnamed_pipe(var_file.path) else shown_path(var_file.path)]
+    if options.stdin_filename:
+        words += ["--stdin-filename", options.stdin_filename]
+    targets = [STDIN] if STDIN in paths else _paths_to_fix(reports, paths)
+    if targets != [os.curdir]:
+        words += targets
+    return shlex.join(words)
+
+
+def _paths_to_fix(reports: Sequence[Report], paths: Sequence[str]) -> list[str]:
+    """Returns the files with fixable findings. A folder in `paths` stands for the files in it.
+
+    Repeating `paths` isn't enough, because only `check` goes from a file to its module.
+    For example, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.
+    """
+    given = set(map(os.path.abspath, paths))
+    targets = set()
+    for file in {report.path for report in reports if report.finding.best_fix}:
+        folders = map(str, PurePath(file).parents)
+        targets.add(next((folder for folder in folders if folder in given), file))
+    return sorted(map(shown_path, targets))
