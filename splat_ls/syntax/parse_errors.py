@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 from enum import Enum
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Final
 
 from splat_ls.syntax.items import Block, Section
@@ -22,7 +22,7 @@ from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record, replace
 from splat_ls.text.span import Offset, RelOffset, Span
 
-_CONFLICT: Final = re.compile(r"<{7}(?!<)")
+_CONFLICT: Final = re.compile(r"<{7}[^\r\n]*")
 
 
 class ErrorKind(Enum):
@@ -50,7 +50,11 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
         reason = "The lines of this file end in CR. Save it with LF or CRLF"
         yield ParseError(ErrorKind.STRUCTURE, Span(0, 0), reason, anchor=0, may_hide_splat=True)
         return
-    for errors in _by_top_level_block(tree, skip):
+    groups = list(_by_top_level_block(tree, skip))
+    if conflict := _merge_conflict(tree.text, list(chain(*groups))):
+        yield conflict
+        return
+    for errors in groups:
         if all(error.kind is not ErrorKind.STRUCTURE for error in errors):
             yield from errors
             continue
@@ -59,11 +63,21 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
 
 
+def _merge_conflict(text: str, errors: Sequence[ParseError]) -> ParseError | None:
+    """Returns one error in place of all others if a file has a merge conflict, which can span any number of blocks."""
+    for error in errors:
+        line_start = text.rfind("\n", 0, error.span.start) + 1
+        if marker := _CONFLICT.match(text, line_start):
+            has_splat = any(other.may_hide_splat for other in errors)
+            span = Span(*marker.span())
+            return replace(error, span=span, reason="Unresolved merge conflict", may_hide_splat=has_splat)
+    return None
+
+
 def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[ParseError]]:
     """Yields the errors from each unindented block up to the next, in the order in which a parser meets them.
 
     Sections aren't enough, because a `}` too many leaves the rest of its block in the following sections.
-    A merge conflict can span any number of blocks, so its group takes the rest of the file.
     """
     errors: list[ParseError] = []
     for section, start in tree.start_of.items():
@@ -72,8 +86,7 @@ def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[P
         if block is None:
             continue
         is_indented = section.text.endswith((" ", "\t"), 0, block.start)
-        is_in_conflict = errors and _CONFLICT.match(tree.text, errors[0].span.start)
-        if not is_indented and not is_in_conflict:
+        if not is_indented:
             yield errors
             errors = []
         stray = _stray_code(section, start, block.body.stray, expected="`name = value` or a block")
@@ -119,9 +132,7 @@ def _stray_code(section: Section, start: Offset, stray: Sequence[RelOffset], exp
         kind = ErrorKind.STRUCTURE
         if ATTRIBUTE.match(code):
             kind = ErrorKind.UNSUPPORTED
-            reason = "This argument isn't inside a block"
-        elif _CONFLICT.match(code):
-            reason = "Unresolved merge conflict"
+            reason = "Expected a block, not an argument"
         elif code.startswith("}"):
             reason = "This `}` has no matching `{`"
         else:

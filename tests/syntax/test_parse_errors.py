@@ -39,6 +39,8 @@ def in_locals(value):
         ("a {\n  # b {\n  $0}$0\n  c = 1\n}\n", "This `}` has no matching `{`"),
         ('$0output "a"$0\n{\n  value = 1\n}\n', "Expected a block"),
         ("a {\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n}\n", "Unresolved merge conflict"),
+        (in_locals("{\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n  }"), "Unresolved merge conflict"),
+        (in_locals("[\n  1\n$0<<<<<<< HEAD$0\n  , 2\n=======\n>>>>>>> c\n  ]"), "Unresolved merge conflict"),
         ("$0<<<<<<< HEAD$0\na {}\n=======\nb {}\n>>>>>>> c\n", "Unresolved merge conflict"),
     ],
 )
@@ -85,7 +87,7 @@ def test_only_splats_in_unread_code_matter(value, has_splat):
     [
         pytest.param('output "o" {\n  a = 1\n  value: x[*].id\n}\n', 3, "Expected `name = value`", id="colon"),
         pytest.param("locals {\n  a = x\n    .*.id\n  b = 1\n}\n", 3, "Expected `name = value`", id="continued line"),
-        pytest.param("locals {}\na = x[*].id\n", 2, "inside a block", id="top level"),
+        pytest.param("locals {}\na = x[*].id\n", 2, "not an argument", id="top level"),
         pytest.param("b {\n" * 51 + "a = x[*].id\n" + "}\n" * 51, 51, "more than 50 levels", id="blocks"),
         pytest.param("b {\na = " + "[" * 101 + "x[*]" + "]" * 101 + "\n}", 2, "too deeply nested", id="brackets"),
         pytest.param("b {\na = x[*]" + " + 1" * 200 + "\n}", 2, "too deeply nested", id="operators"),
@@ -104,6 +106,7 @@ def test_unchecked_code_is_named_once(text, line, message):
     [
         '# x.*.id\nresource "a" "b.*" {\n  /* x[*] */\n}\n// x[*]',
         'output /* a */ "o" /* b */ {\n  value /* c */ = x[*].id\n}\n',
+        in_locals("<<END\n<<<<<<< HEAD\nEND"),
         in_locals("[x.*.a, x.1e1[*].id]"),
         "a {\n  b = 1\n  c { b = 1 }\n  c { b = 1 }\n}\n",
         "locals { a = x[*].id }\r\n",
