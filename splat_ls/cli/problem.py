@@ -35,7 +35,7 @@ class Problems:
         self.unreadable: list[Problem] = []
         """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
         self.with_syntax_errors: set[str] = set()
-        """The files whose own check has named a syntax error. Their entries in `unreadable` would repeat it."""
+        """The files whose own check has found a syntax error. Their entries in `unreadable` would repeat it."""
         self.coverage = Coverage()
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:

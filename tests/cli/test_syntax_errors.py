@@ -30,6 +30,7 @@ def test_each_format_has_the_error_without_a_warning(splat_ls, output_format):
     ("options", "files"),
     [
         ("--ignore syntax-error", {}),
+        ("--ignore syntax-error", {"main.tf": STRAY}),
         ("", {".splat-ls.toml": 'rules.syntax-error = "off"'}),
         ("", {"main.tf": "# splat-ls: ignore-file[syntax-error]\n" + BROKEN}),
         ("", {"main.tf": BROKEN.replace("[\n", "[ # splat-ls: ignore\n")}),
@@ -74,6 +75,12 @@ def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):
 @pytest.mark.parametrize("snippet", ["a = 1\n", "a { b { c = 1 } }\n", "a {\nb = " + "[" * 101 + "]" * 101 + "\n}"])
 def test_snippets_pass(splat_ls, snippet):
     assert splat_ls("check -", snippet).status == 0
+
+
+def test_an_argument_outside_of_any_block_gets_a_warning(splat_ls):
+    ran = splat_ls("check -", "locals = {\n  a = 1\n}\n")
+    assert (ran.status, ran.err) == (0, "warning: stdin.tf:1: Expected a block, not an argument\n")
+    assert ran.out.endswith(UNREAD)
 
 
 def test_a_file_with_a_repeated_argument_is_read_in_full(splat_ls):

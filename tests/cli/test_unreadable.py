@@ -16,7 +16,7 @@ SWITCH = 'variable "on" { default = false }\nresource "terraform_data" "a" { cou
         ({"main.tf": SINGLE.replace("{}", "{\nlifecycle {\ncount = 1\n}") + FIRST}, 0, "warning: main.tf:1: This"),
     ],
 )
-@pytest.mark.parametrize("command", ["check --ignore syntax-error", "fix --unsafe"])
+@pytest.mark.parametrize("command", ["check --select wrong-instance-key,fails-by-default", "fix --unsafe"])
 def test_nothing_is_reported_or_fixed(splat_ls, command, files, status, named):
     splat_ls.write(files)
     ran = splat_ls(command)
