@@ -28,7 +28,7 @@ _CONFLICT: Final = re.compile(r"<{7}[^\r\n]*")
 class ErrorKind(Enum):
     VALUE = "a value that doesn't parse"
     STRUCTURE = "an unclosed block, or code that's neither an argument nor a block"
-    REPEATED = "an argument that's set twice; both values are still read"
+    READABLE = "invalid code that's still read in full, such as an argument that's set twice"
     UNSUPPORTED = "valid HCL that isn't read: an argument outside of any block, or code that's nested too deeply"
 
 
@@ -90,7 +90,7 @@ def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[P
             yield errors
             errors = []
         stray = _stray_code(section, start, block.body.stray, expected="`name = value` or a block")
-        errors += sorted([*stray, *_in_arguments(block, start, skip)], key=lambda error: error.span)
+        errors += sorted([*stray, *_in_arguments(tree.text, block, start, skip)], key=lambda error: error.span)
         if not block.body.is_closed:
             header = Span(block.start, block.body_start).shifted(start)
             errors.append(ParseError(ErrorKind.STRUCTURE, header, "This block isn't closed", header.start))
@@ -98,16 +98,18 @@ def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[P
 
 
 def _in_arguments(
-    block: Block, section_start: Offset, skip: Collection[Offset], depth: int = 1
+    text: str, block: Block, section_start: Offset, skip: Collection[Offset], depth: int = 1
 ) -> Iterator[ParseError]:
     """Yields the errors in the arguments of a block, and of the blocks in it."""
     if depth > MAX_BLOCKS:
         header = Span(block.start, block.body_start).shifted(section_start)
         reason = f"This block is nested more than {MAX_BLOCKS} levels deep"
         yield ParseError(ErrorKind.UNSUPPORTED, header, reason, header.start, may_hide_splat=True)
+    is_multiline = text.startswith(("\n", "\r\n"), section_start + block.body_start)
     names = set()
     for offset, attribute in block.attributes:
         start = section_start + offset
+        end = start + len(attribute.text)
         if start not in skip and not surely_parses(attribute.text, attribute.value_start) and attribute.value is None:
             token, reason = why_unparsable(attribute.text, attribute.value_start)
             kind = ErrorKind.UNSUPPORTED if token.type == TOO_DEEP else ErrorKind.VALUE
@@ -115,10 +117,12 @@ def _in_arguments(
             yield ParseError(kind, span, reason, start, may_hide_splat=_has_splat(attribute.text))
         elif attribute.name in names:
             reason = f"`{attribute.name}` is already set in this block"
-            yield ParseError(ErrorKind.REPEATED, attribute.name_span.shifted(start), reason, start)
+            yield ParseError(ErrorKind.READABLE, attribute.name_span.shifted(start), reason, start)
+        elif is_multiline and text.startswith("}", end):
+            yield ParseError(ErrorKind.READABLE, Span(end, end + 1), "Expected a line break before this `}`", start)
         names.add(attribute.name)
     for inner in block.blocks:
-        yield from _in_arguments(inner, section_start, skip, depth + 1)
+        yield from _in_arguments(text, inner, section_start, skip, depth + 1)
 
 
 def _stray_code(section: Section, start: Offset, stray: Sequence[RelOffset], expected: str) -> Iterator[ParseError]:

@@ -46,4 +46,4 @@ def test_only_what_fmt_refuses_is_a_syntax_error(tmp_path):
     refused = refused_files(tmp_path)
     assert reported - refused == set()
     assert 300 < len(refused) < 900
-    assert len(reported) > 0.85 * len(refused)  # Unlike the engines, we allow any line breaks around a block's braces.
+    assert len(reported) > 0.85 * len(refused)  # Unlike the engines, we need no line break after a block's braces.
