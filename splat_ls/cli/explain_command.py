@@ -152,12 +152,12 @@ def _in_plans(plans: Plans, planned: Planned | None, *, is_reported: bool) -> tu
     if planned:
         return table_lines(planned.listings, planned.skipped, width=_WIDTH, height=_HEIGHT), planned.files
     first = first_environment(plans.context)
-    if value_outline(first.by_default.value()) and not value_outline(plans.values[0]):
+    if value_outline(first.in_plan.value()) and not value_outline(plans.values[0]):
         return ["hidden, since it may be a password"], plans.files_in(first.module)
     if written := written_type(plans.context):
         return _lines(enclosed("(", written, ")")), plans.files_in(first.module)
     if plans.failing and not is_reported:
-        return [_failure(plans.failing[0].by_default)], plans.files_in(plans.failing[0].module)
+        return [_failure(plans.failing[0].in_plan)], plans.files_in(plans.failing[0].module)
     return (), ()
 
 

@@ -124,7 +124,7 @@ class ErrorSite(Record):
     @property
     def always_fails(self) -> bool:
         """Whether the failure happens in every instance of its block, also with the defaults."""
-        return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.by_default) is not None
+        return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.in_plan) is not None
 
     @property
     def is_typo(self) -> bool:
@@ -156,7 +156,7 @@ def error_sites(attribute: AttributeContext) -> list[ErrorSite]:
 
 def failures_at(context: Context) -> tuple[Failure, ...]:
     """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
-    sites = [*error_sites(context.attribute), *error_sites(context.attribute.by_default)]
+    sites = [*error_sites(context.attribute), *error_sites(context.attribute.in_plan)]
     node = context.unwrapped.node
     # An attribute can have hundreds of failures, and spans are quicker to compare than contexts.
     nearby = [site for site in sites if _touches(site.failure.operand, node)]

@@ -66,7 +66,7 @@ def is_intended(site: ErrorSite) -> bool:
     """Returns whether the author expects a failure, and handles it with `try`, `can` or a condition."""
     failure = site.failure
     if failure.kind is FailureKind.COMPUTED:
-        return site.recurs_in(site.attribute.by_default) is None  # `toset(x[*].id)` is known while `x` is off.
+        return site.recurs_in(site.attribute.in_plan) is None  # `toset(x[*].id)` is known while `x` is off.
     open_conditions = failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}
     if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
         return False

@@ -63,7 +63,7 @@ def _unless_required(fix: Fix | None, replaced: Context) -> Fix | None:
     for use in direct_uses(replaced):
         block = use.placed.blocks[0]
         has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
-        if has_provider and use.consumer is None and use.by_default.guard.reach is not Tristate.NO:
+        if has_provider and use.consumer is None and use.in_plan.guard.reach is not Tristate.NO:
             return guess(fix, "if it's optional")
     return fix
 

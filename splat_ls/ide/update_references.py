@@ -110,7 +110,7 @@ def has_invalid_for_each(module: Module, address: str) -> bool:
             continue
         if placed.attribute.value is None:
             return True
-        if module.by_default.inference(placed).value.type.kind in (Kind.LIST, Kind.TUPLE):
+        if module.in_plan.inference(placed).value.type.kind in (Kind.LIST, Kind.TUPLE):
             return True
         findings, _ = check_guarded(placed, module, RULES, Settings(), WITHOUT_FIXES)
         return any(finding.severity is Severity.ERROR or Topic.INSTANCES in finding.topics for finding in findings)

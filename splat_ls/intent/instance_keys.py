@@ -101,7 +101,7 @@ def _may_share_keys(context: Context, block: Declaration) -> bool:
 
 def _default_keys(for_each: Context) -> set[str]:
     """Returns the keys that a `for_each` is known to have with the defaults."""
-    default = for_each.by_default.value()
+    default = for_each.in_plan.value()
     return set(default.names or [member.data for member in default.members if isinstance(member.data, str)])
 
 

@@ -139,7 +139,7 @@ def is_used_as_number(use: Context) -> bool:
             return parameter.type.kind is Kind.NUMBER  # `cidrsubnet(var.cidr, 8, n)`
         case IndexStep() if indexed := indexed_list(use):
             collection, _ = indexed
-            return use.by_default.value(collection).is_sequence  # `var.zones[n]`
+            return use.in_plan.value(collection).is_sequence  # `var.zones[n]`
     return False
 
 

@@ -61,7 +61,7 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
     if isinstance(violation.subject, ErrorSite):
         sites = [violation.subject]
     for site in sites:
-        if (by_default := site.recurs_in(attribute.by_default)) and by_default.is_certain:
+        if (in_plan := site.recurs_in(attribute.in_plan)) and in_plan.is_certain:
             yield "fails-by-default"
         if (reference := block_reference(site.context)) and reference.key is site.step:
             yield "wrong-instance-key"

@@ -79,7 +79,7 @@ def _violation(reference: BlockReference) -> Violation | None:
     for variable in sorted(module.variables_read(count)):
         for word, value in _offered_values(module, variable).items():
             tried = AttributeContext(module.assuming(variable, value), attribute.placed)
-            failure = _certain_failure(reference, tried.by_default)
+            failure = _certain_failure(reference, tried.in_plan)
             if failure and not _fails_already(reference) and not _is_refused(tried, [variable, block.address]):
                 read = tried.context_of(reference.node)
                 return Violation(
@@ -98,7 +98,7 @@ def _offered_values(module: Module, variable: str) -> Mapping[str, Value]:
     """Returns the values that a variable offers, by their word. Nobody means `[]` by `default = ["a", "b"]`."""
     if module.is_in_tfvars(variable):
         return {}  # Each environment is checked with its own value.
-    default = module.by_default.value(variable)
+    default = module.in_plan.value(variable)
     offered = {"false": FALSE, "true": TRUE} if default.type.kind is Kind.BOOL else {}
     if default.is_null or default.data == "" or default.length == 0:
         offered["null" if default.is_null else "empty"] = default
@@ -121,7 +121,7 @@ def _fails_already(reference: BlockReference) -> bool:
 
 def _is_refused(tried: AttributeContext, addresses: list[str]) -> bool:
     """Returns whether a `validation` or `precondition` about some addresses stops the plan with its own message."""
-    plan = tried.module.by_default
+    plan = tried.module.in_plan
     for address in addresses:  # The list grows by the locals that read them.
         for _, _, placed in plan.mentioning(address):
             if placed.blocks[-1].type in ("validation", "precondition") and placed.attribute.name == "condition":

@@ -41,7 +41,7 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     arguments = [placed.attribute.name for placed in attributes_in(call.block)]
     needed = [name for name in arguments if name in read and not evidence.accepts(without(name))]
     values = {name: called.value(f"var.{name}") for name in needed}
-    changed = [name for name in needed if not are_equal(values[name], child.by_default.value(f"var.{name}"))]
+    changed = [name for name in needed if not are_equal(values[name], child.in_plan.value(f"var.{name}"))]
     origin = None if in_child.attribute.calls else failure.site.failure.actual.origin  # Not one in another module.
     origins = [name for name in read if origin == f"var.{name}"]
 

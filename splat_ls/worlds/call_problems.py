@@ -47,7 +47,7 @@ class CallProblem(Record):
 
 def call_problems(caller: Module, call: Block) -> Sequence[CallProblem]:
     cached = caller.cached((_problems, call), lambda: list(_problems(caller, call))) or ()
-    return [replace(problem, failure=problem.failure.with_context(caller.by_default)) for problem in cached]
+    return [replace(problem, failure=problem.failure.with_context(caller.in_plan)) for problem in cached]
 
 
 def argument_problems(argument: AttributeContext) -> list[CallProblem]:
@@ -71,7 +71,7 @@ def is_wrong_splat_for_any_input(problem: CallProblem, argument: AttributeContex
 def without_placeholders(failure: InnerFailure, caller: Module) -> Module:
     """Returns the caller's plan with the values that count for a failure."""
     arguments = attributes_in(failure.attribute.calls[0].block)
-    return caller.without_defaults(placeholders(failure.site, caller, arguments))
+    return caller.with_unknown(placeholders(failure.site, caller, arguments))
 
 
 def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
@@ -79,7 +79,7 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
     placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
     if placed is None:
         return  # It's an override.
-    source = AttributeContext(caller.by_default, placed)
+    source = AttributeContext(caller.in_plan, placed)
     child = source.child
     if child is None or not source.is_surely_evaluated:
         return
@@ -110,10 +110,10 @@ def _passes_on_unmade_choice(failure: InnerFailure, caller: Module) -> bool:
     variables = frozenset().union(*map(caller.variables_read, arguments))
     deciding_values = []
     for variable in sorted(variables - unknown):
-        value = caller.by_default.value(variable)
+        value = caller.in_plan.value(variable)
         if value.data not in (None, ""):
             continue  # It's set, and each test takes an evaluation of the call.
-        recurrence = failure.recurs_from(caller.without_defaults(unknown | {variable}))
+        recurrence = failure.recurs_from(caller.with_unknown(unknown | {variable}))
         if not counts(failure.site, recurrence):
             deciding_values.append(value)
     return is_unmade_choice(failure.site, deciding_values)

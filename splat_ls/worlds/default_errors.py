@@ -17,21 +17,21 @@ from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
 
 def default_errors(attribute: AttributeContext) -> Iterator[ErrorSite]:
     """Yields the failures that count in a plan, but don't happen for every caller. Their placeholders are unknown."""
-    if not attribute.inference.may_fail or not attribute.by_default.is_surely_evaluated:
+    if not attribute.inference.may_fail or not attribute.in_plan.is_surely_evaluated:
         return
     module = attribute.module
-    by_placeholders = {frozenset[str](): attribute.by_default}
-    for site in error_sites(attribute.by_default):
+    by_placeholders = {frozenset[str](): attribute.in_plan}
+    for site in error_sites(attribute.in_plan):
         if not site.failure.is_certain or is_assertion(site) or _fails_in_general(site, attribute):
             continue
         unknown = placeholders(site, module, [attribute.placed])
         recurrence = recurrence_without(unknown, site, module)
         if recurrence is None or not counts(site, recurrence):
             continue
-        deciding_values = [module.by_default.value(variable) for variable in deciding_variables(site, module)]
+        deciding_values = [module.in_plan.value(variable) for variable in deciding_variables(site, module)]
         if is_unmade_choice(site, deciding_values):
             continue
-        planned = AttributeContext(module.without_defaults(unknown), attribute.placed)
+        planned = AttributeContext(module.with_unknown(unknown), attribute.placed)
         yield ErrorSite(by_placeholders.setdefault(unknown, planned), recurrence, for_any_caller=attribute)
 
 
@@ -67,5 +67,5 @@ def recurrence_without(variables: AbstractSet[str], site: ErrorSite, module: Mod
     placed = site.attribute.placed
     # All failures of an attribute ask for the same inferences.
     key = (attribute_key(placed), frozenset(variables))
-    failures = module.cached(key, lambda: AttributeContext(module.without_defaults(variables), placed).failures) or ()
+    failures = module.cached(key, lambda: AttributeContext(module.with_unknown(variables), placed).failures) or ()
     return next((failure for failure in failures if failure.operation == site.failure.operation), None)

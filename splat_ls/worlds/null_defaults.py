@@ -19,14 +19,14 @@ def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | N
             continue
         if _is_only_tested(reference, site.context):
             continue  # In `length(var.a == null ? var.b : [])`, the null that fails is `var.b`.
-        if reference.value().is_collection and reference.by_default.value().is_null:
+        if reference.value().is_collection and reference.in_plan.value().is_null:
             return reference
     return None
 
 
 def _is_only_tested(reference: Context, operand: Context) -> bool:
     """Returns whether a reference's value doesn't become that of an operand around it, with the defaults."""
-    if reference.by_default.guard.reach is Tristate.NO:
+    if reference.in_plan.guard.reach is Tristate.NO:
         return True  # It's in the other branch.
     while reference.node is not operand.node:
         parent = reference.parent

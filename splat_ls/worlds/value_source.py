@@ -52,9 +52,9 @@ def describe_values(module: Module, variables: Sequence[str]) -> str:
 
 def _state(module: Module, variable: str) -> str | None:
     """Returns a variable's value for a message, None if it's long or may be secret."""
-    if not may_quote_variable(module.by_default, variable):
+    if not may_quote_variable(module.in_plan, variable):
         return None
-    value = module.by_default.value(variable)
+    value = module.in_plan.value(variable)
     text = shown(value, _WIDTH)
     if text is None:
         return None

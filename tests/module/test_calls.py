@@ -22,9 +22,9 @@ def call(name, *arguments, source="./m"):
     return "\n".join([f'module "{name}" {{', f'source = "{source}"', *arguments, "}\n"])
 
 
-def by_default(expression, calls, child=ECHO, others=()):
+def in_plan(expression, calls, child=ECHO, others=()):
     files = {"main.tf": f"{calls}locals {{ x = {expression} }}\n", "m/main.tf": child, **dict(others)}
-    return shown(module_of(files).by_default.value("local.x"), 200)
+    return shown(module_of(files).in_plan.value("local.x"), 200)
 
 
 @pytest.mark.parametrize(
@@ -72,17 +72,17 @@ def test_callers_in_different_modules_share_an_output():
 def test_an_argument_counts_however_it_reaches_an_output(block, expression):
     child = f'variable "a" {{}}\n{block}\noutput "o" {{ value = {expression} }}\n'
     calls = call("p", "a = 1") + call("q", "a = 2")
-    assert by_default("[module.p.o, module.q.o]", calls, child, {"m/m/main.tf": ECHO}) == "[1, 2]"
+    assert in_plan("[module.p.o, module.q.o]", calls, child, {"m/m/main.tf": ECHO}) == "[1, 2]"
 
 
 def test_two_calls_can_pass_each_other_their_outputs():
     calls = call("p", "a = 1", "b = module.q.a") + call("q", "a = module.p.a")
-    assert by_default("module.p.b", calls) == "1"
+    assert in_plan("module.p.b", calls) == "1"
 
 
 def test_repeated_calls_that_read_each_other_keep_their_general_outputs():
     calls = call("p", "count = 1", "b = module.q[0].a") + call("q", "count = 1", "a = module.p[0].a")
-    assert by_default("module.p[0].fixed", calls) == "7"
+    assert in_plan("module.p[0].fixed", calls) == "7"
 
 
 @pytest.mark.parametrize(
@@ -94,32 +94,32 @@ def test_repeated_calls_that_read_each_other_keep_their_general_outputs():
 )
 def test_a_default_does_not_stand_in_for_an_argument_that_is_not_read(files):
     module = module_of({**files, "m/main.tf": ECHO})
-    assert not module.by_default.single_output("p", "a").is_wholly_known
+    assert not module.in_plan.single_output("p", "a").is_wholly_known
 
 
 def test_an_edit_of_an_argument_reaches_the_called_module():
     module = module_of({"main.tf": call("p", "a = 1"), "m/main.tf": ECHO})
     *_, argument = module.files["main.tf"].sections[0].attributes()
     edited = module.with_edit(argument, Attribute("a = 2", "a", 4))
-    assert [variant.by_default.called("p").value("output.a").data for variant in (module, edited, module)] == [1, 2, 1]
+    assert [variant.in_plan.called("p").value("output.a").data for variant in (module, edited, module)] == [1, 2, 1]
 
 
 def test_variants_of_a_called_module_have_their_own_values():
     called = module_of({"main.tf": call("p", "a = 1"), "m/main.tf": ECHO}).called("p")
     assert called.value("output.a").data == 1
-    assert not called.without_defaults({"var.a"}).value("output.a").is_wholly_known
+    assert not called.with_unknown({"var.a"}).value("output.a").is_wholly_known
 
 
 def test_a_splat_that_passes_through_a_module_is_not_located_there():
     caller = "locals { ids = [{ id = 1 }][*].id }\n" + call("p", "a = local.ids")
     module = module_of({"main.tf": caller, "m/main.tf": ECHO + "locals { ids = [] }\n"})
-    assert locate(module, module.by_default.single_output("p", "a").provenance) is None
+    assert locate(module, module.in_plan.single_output("p", "a").provenance) is None
 
 
 def test_an_inner_call_with_unknown_keys_keeps_its_general_outputs():
     factory = call("n", 'for_each = yamldecode(file("all.yaml"))', "a = 1") + 'output "o" { value = module.n["k"] }\n'
     module = module_of({"main.tf": call("p"), "m/main.tf": factory, "m/m/main.tf": ECHO})
-    instance = module.by_default.single_output("p", "o")
+    instance = module.in_plan.single_output("p", "o")
     assert instance.member("fixed").data == 7
     assert not instance.member("a").is_wholly_known
 
@@ -127,7 +127,7 @@ def test_an_inner_call_with_unknown_keys_keeps_its_general_outputs():
 def test_an_argument_reaches_an_output_past_a_cycle_that_is_never_evaluated():
     child = 'variable "a" {}\nlocals { a = try(var.a, local.a) }\noutput "o" { value = local.a }\n'
     calls = call("p", "a = 1") + call("q", "a = 2")
-    assert by_default("[module.p.o, module.q.o]", calls, child) == "[1, 2]"
+    assert in_plan("[module.p.o, module.q.o]", calls, child) == "[1, 2]"
 
 
 @pytest.mark.parametrize("value", ["{ ids = local.ids }", "merge({ ids = local.ids }, var.a)"])

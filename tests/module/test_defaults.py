@@ -71,7 +71,7 @@ resource "terraform_data" "b" {
 )
 def test_values_by_default(expression: str, expected: str | None) -> None:
     module = module_of(f"{VARIABLES}locals {{\n  x = {expression}\n}}\n")
-    assert shown(module.by_default.value("local.x"), 200) == expected
+    assert shown(module.in_plan.value("local.x"), 200) == expected
     assert module.value("local.x").data is not False
 
 
@@ -82,14 +82,14 @@ def test_files_set_variables() -> None:
         "a.auto.tfvars.json": '{ "names": ["${a}"], "required": { "a\\u00e9": 1.5 } }',
         "other.tfvars": "on = false\n",
     }
-    defaults = module_of(files).by_default
+    defaults = module_of(files).in_plan
     values = {name: shown(defaults.value(f"var.{name}"), 200) for name in ("on", "names", "required")}
     assert values == {"on": "true", "names": '["$${a}"]', "required": '{ aé = "1.5" }'}
     assert module_of(files).files.keys() == {"main.tf"}
 
 
 def test_defaults_of_some_variables() -> None:
-    module = module_of(VARIABLES).without_defaults({"var.names"})
+    module = module_of(VARIABLES).with_unknown({"var.names"})
     assert module.value("var.on").data is False
     assert module.value("var.names").length is None
 
@@ -113,7 +113,7 @@ def competing_tfvars(count):
 
 @pytest.mark.parametrize("count", [2, 3, 4, 5])
 def test_the_last_tfvars_file_wins(count):
-    assert module_of(competing_tfvars(count)).by_default.value("var.n").data == count
+    assert module_of(competing_tfvars(count)).in_plan.value("var.n").data == count
 
 
 @pytest.mark.engine
@@ -130,4 +130,4 @@ def test_the_engine_reads_tfvars_in_the_same_order(tmp_path, count):
 )
 def test_a_default_is_only_shown_if_it_is_definitely_no_secret(argument, flag, is_shown):
     module = module_of(f'variable "v" {{\n  default = 1\n  {argument} = {flag}\n}}\n')
-    assert (shown(module.by_default.value("var.v"), 200) == "1") is is_shown
+    assert (shown(module.in_plan.value("var.v"), 200) == "1") is is_shown

@@ -28,7 +28,7 @@ def test_inference_that_reads_no_variable(address, argument):
     placed = module.declaration(address).placed(argument)
     inference = module.inference(placed)
     assert module.inference(placed) is inference
-    assert module.by_default.inference(placed) is inference
+    assert module.in_plan.inference(placed) is inference
     assert edited(module, "default = 1", "default = 2").inference(placed) is inference
 
 
@@ -60,4 +60,4 @@ def test_trial_is_only_evaluated_again_if_a_default_matters(code, is_shared):
     sizes = module.declaration("local.sizes").placed("value")
     reader = module.declaration("output.sizes").placed("value")
     trial = module.with_edit(sizes, Attribute(f"sizes = {code}", "sizes", 8))
-    assert (trial.inference(reader) is trial.by_default.inference(reader)) is is_shared
+    assert (trial.inference(reader) is trial.in_plan.inference(reader)) is is_shared

@@ -11,7 +11,7 @@ from tests.module.support import module_of
 @pytest.mark.parametrize("text", ["1.20", "${a}", "$${a}", "%{", "a\f\\n\n"])
 def test_the_strings_of_defaults_and_tfvars_are_text(text):
     variables = json.dumps({"variable": {"a": {"default": text}, "b": {}}})
-    module = module_of({"a.tf.json": variables, "terraform.tfvars.json": json.dumps({"b": text})}).by_default
+    module = module_of({"a.tf.json": variables, "terraform.tfvars.json": json.dumps({"b": text})}).in_plan
     assert (module.value("var.a").data, module.value("var.b").data) == (text, text)
 
 

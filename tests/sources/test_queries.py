@@ -19,7 +19,7 @@ def test_the_end_of_a_chain_does_not_store_all_links():
 def test_the_end_of_a_chain_follows_its_start():
     module = module_of(CHAIN)
     assert not module.value("local.l700").is_wholly_known
-    assert module.by_default.value("local.l700").data == 1
+    assert module.in_plan.value("local.l700").data == 1
 
     start = module.declaration("local.l0").placed("value")
     assert module.with_edit(start, Attribute("l0 = 2", "l0", 5)).value("local.l700").data == 2

@@ -32,12 +32,12 @@ def test_unfinished_template_in_json():
     ],
 )
 def test_default(files):
-    assert module_of(files).by_default.value("var.size").data == 2
+    assert module_of(files).in_plan.value("var.size").data == 2
 
 
 def test_default_of_an_unfinished_type():
     module = module_of('variable "size" {\ndefault = 2\ntype = list(\n}')
-    assert not module.by_default.value("var.size").is_wholly_known
+    assert not module.in_plan.value("var.size").is_wholly_known
 
 
 @pytest.mark.parametrize(

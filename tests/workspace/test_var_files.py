@@ -56,7 +56,7 @@ def test_changed_settings_and_unsaved_values_count(tmp_path):
     def mode_with(*names):
         workspace.all_settings.configure({"var-files": list(names)})
         workspace.invalidate()
-        return workspace.module(str(tmp_path / "main.tf")).by_default.value("var.mode").data
+        return workspace.module(str(tmp_path / "main.tf")).in_plan.value("var.mode").data
 
     assert mode_with("prod.json", "prod.vars") == "hunter5"
     assert mode_with("prod.vars", "prod.json") == "hunter4"

@@ -84,7 +84,7 @@ def equivalent_splat(context: Context, loop: For) -> str | None:
     splat = parse_expression(code)
     if splat and context.value(splat).error:
         return None  # Unlike its loop, `hosts[*].disk[*].size` fails if only some disks are null.
-    if splat and context.by_default.value(splat).error and context.by_default.value(loop.source).is_map:
+    if splat and context.in_plan.value(splat).error and context.in_plan.value(loop.source).is_map:
         return None  # `var.subnets` has no type, but its default is a map.
     return code
 

@@ -123,7 +123,7 @@ def _first_mistake(context: Context, *, has_advice: bool) -> Mistake | None:
             return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
             return from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
-        if is_serious and any(site.context.node is subject.node for site in failures_in(context.by_default)):
+        if is_serious and any(site.context.node is subject.node for site in failures_in(context.in_plan)):
             return from_finding(subject, finding, fails=False)  # "With the default of `var.hosts`, …"
 
     for site in sites:

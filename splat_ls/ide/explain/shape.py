@@ -116,7 +116,7 @@ def written_type(context: Context) -> Outline | None:
     if not is_untyped(context.value()):
         return None
     context = first_environment(context)
-    written = context.by_default
+    written = context.in_plan
     if isinstance(type_of(written), Group):  # It has the names of attributes.
         written = without_tfvars(context)
     return None if is_untyped(written.value()) else type_of(written)
@@ -127,7 +127,7 @@ def without_tfvars(context: Context) -> Context:
     module = context.module
     variables = module.variables_read(context.placed)
     in_tfvars = {variable for variable in variables if module.declaration(tfvars_address(variable))}
-    return Context(AttributeContext(module.without_defaults(in_tfvars), context.placed), context.node, context.parents)
+    return Context(AttributeContext(module.with_unknown(in_tfvars), context.placed), context.node, context.parents)
 
 
 def telling_value(context: Context) -> Outline | None:

@@ -160,7 +160,7 @@ def _of_inner_value(inner: Splat, each: str) -> str:
 def _if_list(splat: Splat) -> str:
     if splat.role is not Role.UNKNOWN:
         return ""
-    written = splat.context.by_default.value(splat.site.source)
+    written = splat.context.in_plan.value(splat.site.source)
     if written.is_sequence and public_length(written):
         return ""  # `variable "hosts" { default = [{ name = "web" }] }`
     return f", if {as_code(splat.source_text)} is a list"

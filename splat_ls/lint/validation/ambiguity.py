@@ -69,7 +69,7 @@ def _may_read_key(before: Context, after: Context) -> bool:
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.instances:
-            still_fails = any(after.contains(site.context) for site in error_sites(after.attribute.by_default))
+            still_fails = any(after.contains(site.context) for site in error_sites(after.attribute.in_plan))
             return still_fails or not failures_at(before)
     return False
 

@@ -50,7 +50,7 @@ def may_hide_missing_instance(before: Context, after: Context) -> bool:
     `x[0].id` would stop the plan instead. If `x` is off by default, `_passes_nothing_to_resource` decides.
     """
     block = _switch_read_by(before)
-    if block is None or is_on(before, block) or _is_nothing(after.by_default):
+    if block is None or is_on(before, block) or _is_nothing(after.in_plan):
         return False
     adds_splat = _contains_splat(after) and not _contains_splat(before)
     return adds_splat and _reaches_resource(after)
@@ -98,7 +98,7 @@ def _has_unchecked_reader(context: Context) -> bool:
     if any(is_opaque(use) for use in uses):
         return True  # `jsonencode(x.id)`
     # Callers can only rely on an output that works today.
-    if context.attribute.by_default.inference.failures:
+    if context.attribute.in_plan.inference.failures:
         return False
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
     return any(not failures_at(output) for output in outputs)
@@ -109,7 +109,7 @@ def _passes_nothing_to_resource(before: Context, after: Context) -> bool:
 
     That can mean anything: a firewall rule without targets applies to all hosts.
     """
-    new = after.by_default
+    new = after.in_plan
     if not _is_nothing(new):
         return False
     if not _switch_read_by(before) and not _fails_for_nothing(before):
@@ -132,7 +132,7 @@ def _switch_read_by(context: Context) -> Declaration | None:
 
 def _fails_for_nothing(context: Context) -> bool:
     """Returns whether the defaults make a node or its consumer fail for a null, an empty list or a missing instance."""
-    for site in error_sites(context.attribute.by_default):
+    for site in error_sites(context.attribute.in_plan):
         is_related = context.contains(site.context) or site.context.contains(context)
         if is_related and (site.failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site)):
             return True

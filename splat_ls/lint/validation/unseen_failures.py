@@ -38,6 +38,6 @@ def passes_null_to_template(trial: Trial) -> bool:
     after = trial.after
     if not isinstance(after.node, Call) or after.node.name not in ("one", "try"):
         return False
-    if not after.by_default.value().is_null:
+    if not after.in_plan.value().is_null:
         return False
-    return any(use.by_default.guard.reach is not Tristate.NO for use in template_uses(after))
+    return any(use.in_plan.guard.reach is not Tristate.NO for use in template_uses(after))
