@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import BlockReference, block_reference
@@ -10,7 +10,7 @@ from splat_ls.syntax.nodes import Call, Traversal
 from splat_ls.value.failure import FailureKind
 
 
-def is_absence(site: ErrorSite) -> bool:
+def is_absence(site: FailureSite) -> bool:
     """Returns whether the failing value is null, empty or a missing instance."""
     failure = site.failure
     if failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site):
@@ -23,13 +23,13 @@ def is_absence(site: ErrorSite) -> bool:
     return failure.kind is FailureKind.ELEMENT
 
 
-def is_switched_off(site: ErrorSite) -> bool:
+def is_switched_off(site: FailureSite) -> bool:
     """Returns whether a failure is at a block without instances, or at an empty splat."""
     is_empty_splat = site.failure.kind is FailureKind.EMPTY and site.provenance is not None
     return is_empty_splat or missing_instance(site) is not None
 
 
-def missing_instance(site: ErrorSite) -> BlockReference | None:
+def missing_instance(site: FailureSite) -> BlockReference | None:
     """Returns the reference of a failure that reads an instance of a block that has none."""
     actual = site.failure.actual
     has_no_instances = actual.length == 0 or actual.is_null  # A block with `enabled = false` is null.
@@ -39,7 +39,7 @@ def missing_instance(site: ErrorSite) -> BlockReference | None:
     return reference if reference and reference.key is site.step else None
 
 
-def failing_null(site: ErrorSite) -> Context | None:
+def failing_null(site: FailureSite) -> Context | None:
     """Returns the expression that's null: the operand of a failure, or the `x` of `x.id`."""
     if not site.failure.actual.is_null:
         return None

@@ -10,9 +10,9 @@ from enum import Enum
 from itertools import islice
 from typing import Final
 
-from splat_ls.failures.error_site import ErrorKind, ErrorSite, error_sites
+from splat_ls.failures.failure_site import FailureSite, SiteKind, failure_sites
 from splat_ls.failures.phrases import as_code
-from splat_ls.failures.type_errors import is_repaired_by, would_parse_strings
+from splat_ls.failures.unexpected_failures import is_repaired_by, would_parse_strings
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.nesting import list_items
 from splat_ls.intent.single_objects import is_one_object
@@ -67,7 +67,7 @@ class Cause(Record):
     """Replaces the message about the failing use, if that would hide the point."""
 
 
-def possible_causes(site: ErrorSite) -> Iterator[Cause]:
+def possible_causes(site: FailureSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
     detectors: list[Callable[[Context], Cause | None]] = [empty_fallback, _swapped_variables]
@@ -77,7 +77,7 @@ def possible_causes(site: ErrorSite) -> Iterator[Cause]:
     expected = site.failure.expected
     if expected is None or not would_parse_strings(site.failure.actual, expected):
         detectors.append(_nested_lists)
-    if site.kind is ErrorKind.MISSING_SPLAT:
+    if site.kind is SiteKind.MISSING_SPLAT:
         detectors.append(_loop_over_lists)
     detectors.append(_optional_instance)
     if site.name:
@@ -112,7 +112,7 @@ def _swapped_variables(source: Context) -> Cause | None:
     if loop.key_name in ("k", "key", *COUNTERS):
         return None  # In `{ for k, v in x : k.name => v }`, it's `k.name` that's wrong.
     whole = source.outer.parent
-    if not any(_takes_key_for_element(site, loop, loop.key_name) for site in error_sites(source.attribute)):
+    if not any(_takes_key_for_element(site, loop, loop.key_name) for site in failure_sites(source.attribute)):
         return None
     if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
         return None  # `name.port` shows that the author knows which one is the element.
@@ -120,7 +120,7 @@ def _swapped_variables(source: Context) -> Cause | None:
     return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
 
 
-def _takes_key_for_element(site: ErrorSite, loop: For | TemplateFor, key_name: str) -> bool:
+def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name: str) -> bool:
     """Returns whether a failure in `for host, name in …` is like that of `host.ip` or `name => host`."""
     iteration = binding_iteration(site.context)
     if iteration is None or iteration.source.node is not loop.source:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from splat_ls.evaluate.evaluate import apply_steps
-from splat_ls.failures.error_site import ErrorSite
-from splat_ls.failures.type_errors import is_declared
+from splat_ls.failures.failure_site import FailureSite
+from splat_ls.failures.unexpected_failures import is_declared
 from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.typos import attribute_names
 from splat_ls.semantic.references import prefix
@@ -21,7 +21,7 @@ class SkippedKey(Record):
     steps: str
 
 
-def skipped_key(site: ErrorSite) -> SkippedKey | None:
+def skipped_key(site: FailureSite) -> SkippedKey | None:
     """Returns where a failing traversal lacks a key.
 
     A map's type allows any key, so `var.sites.name` is a site, and only its use as a string fails.

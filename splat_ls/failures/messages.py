@@ -6,7 +6,7 @@ from itertools import takewhile
 from typing import Final
 
 from splat_ls.failures.absence import unused_fallback
-from splat_ls.failures.error_site import ErrorKind, ErrorSite
+from splat_ls.failures.failure_site import FailureSite, SiteKind
 from splat_ls.failures.map_keys import skipped_key
 from splat_ls.failures.phrases import as_clause, as_code, short_code
 from splat_ls.failures.quoting import may_quote, place_in_type
@@ -46,7 +46,7 @@ from splat_ls.syntax.nodes import (
 )
 from splat_ls.text.record import Record
 from splat_ls.value.convert import Fit, fit
-from splat_ls.value.failure import Demand, FailureKind
+from splat_ls.value.failure import ExpectedBy, FailureKind
 from splat_ls.value.guard import GuardKind
 from splat_ls.value.shown import Detail
 from splat_ls.value.type import UNTYPED, Kind, Type
@@ -60,7 +60,7 @@ _WRONG_VALUES: Final = {
 }
 
 
-def describe(site: ErrorSite) -> str:
+def describe(site: FailureSite) -> str:
     """Returns the cause of a failure in one short sentence."""
     if _is_too_short(site):
         return f"{as_code(_path_before_step(site))} has fewer elements than there are instances"
@@ -68,7 +68,7 @@ def describe(site: ErrorSite) -> str:
     return f"In some instances, {as_clause(sentence)}" if site.failure.is_in_some_instances else sentence
 
 
-def _is_too_short(site: ErrorSite) -> bool:
+def _is_too_short(site: FailureSite) -> bool:
     """Returns whether the `[count.index]` of `var.ranges[count.index]` only fails for the last instances."""
     failure = site.failure
     if not failure.is_in_some_instances or failure.kind is not FailureKind.ELEMENT or site.splat:
@@ -77,7 +77,7 @@ def _is_too_short(site: ErrorSite) -> bool:
     return is_own_index and failure.actual.is_sequence
 
 
-def _describe_operation(site: ErrorSite) -> str:
+def _describe_operation(site: FailureSite) -> str:
     failure = site.failure
     node = failure.node
     if skipped := skipped_key(site):
@@ -99,7 +99,7 @@ def _describe_operation(site: ErrorSite) -> str:
             return _describe_null(site)
         case FailureKind.ELEMENT, Call(name="lookup", arguments=(_, key)):
             return f"{operand} has no key {as_code(site.context.one_line_of(key))}"
-        case _ if failure.demand is Demand.ATTRIBUTE:
+        case _ if failure.expected_by is ExpectedBy.ATTRIBUTE:
             return "`count` can't be negative or have a fraction"
         case _, Call(name="one"):
             return "`one` takes at most one element, but there are several"
@@ -112,7 +112,7 @@ def _describe_operation(site: ErrorSite) -> str:
     return f"{operand} has no result"
 
 
-def describe_catch(site: ErrorSite) -> str | None:
+def describe_catch(site: FailureSite) -> str | None:
     """Returns the effect of a failure on the `try` or `can` around it, None if nothing catches it."""
     call = site.context.enclosing_try
     if call is None:
@@ -146,7 +146,7 @@ def _describe_count(call: Call) -> str:
     return f"`{call.name}` takes {at_least}{needed} {noun}, not {len(call.arguments)}"
 
 
-def _describe_null(site: ErrorSite) -> str:
+def _describe_null(site: FailureSite) -> str:
     """Returns the sentence for an operand that's null, or has a null element."""
     null = site.context
     if not isinstance(null.node, Keyword):
@@ -162,7 +162,7 @@ def _describe_null(site: ErrorSite) -> str:
     return f"{requirement.subject} {requirement.verb.negated} null"
 
 
-def _describe_step(site: ErrorSite) -> str:
+def _describe_step(site: FailureSite) -> str:
     """Returns the sentence for an attribute or index that a value doesn't have."""
     failure = site.failure
     node, at = site.position
@@ -179,7 +179,7 @@ def _describe_step(site: ErrorSite) -> str:
         return f"{subject or 'An element'} is null"
     if site.name and (call := _module_call(site)):
         return f"{as_code(call)} has no output {step}"
-    if site.kind is ErrorKind.SPLAT_INDEX:
+    if site.kind is SiteKind.SPLAT_INDEX:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
@@ -204,7 +204,7 @@ def _describe_step(site: ErrorSite) -> str:
     return f"The elements have no {step}"
 
 
-def _module_call(site: ErrorSite) -> str | None:
+def _module_call(site: FailureSite) -> str | None:
     """Returns the address of a module call if the failing step reads one of its instances, not one of its outputs."""
     actual = site.failure.actual
     call = site.context.module.declaration(actual.origin)
@@ -213,7 +213,7 @@ def _module_call(site: ErrorSite) -> str | None:
     return None
 
 
-def _path_before_step(site: ErrorSite) -> str:
+def _path_before_step(site: FailureSite) -> str:
     """Returns the code before a failing step, from the last `*` on: `nics` for the `ip` of `var.hosts[*].nics.ip`."""
     node, at = site.position
     text = site.context.source_text
@@ -222,7 +222,7 @@ def _path_before_step(site: ErrorSite) -> str:
     return one_line(equivalent_steps(node, text, site.splat.site.marker + 1, at)).removeprefix(".")
 
 
-def _describe_mismatch(site: ErrorSite) -> str:
+def _describe_mismatch(site: FailureSite) -> str:
     """Returns the sentence for an operand of the wrong type."""
     failure = site.failure
     context = site.context
@@ -230,7 +230,7 @@ def _describe_mismatch(site: ErrorSite) -> str:
         function = context.text.partition("(")[0].strip()
         return f"The arguments of `{function}` have different types"
 
-    if failure.demand is Demand.OTHER_RESULT:
+    if failure.expected_by is ExpectedBy.OTHER_RESULT:
         return _describe_results(site)
     expected, actual = contrast(failure.expected, failure.actual)
     if failure.actual.resource_type and (context.is_in_string or failure.expected.kind is Kind.STRING):
@@ -251,7 +251,7 @@ def _describe_mismatch(site: ErrorSite) -> str:
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
             expected = plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
-    if failure.demand is Demand.ATTRIBUTE:  # Otherwise, the expected type may be that of a secret value.
+    if failure.expected_by is ExpectedBy.ATTRIBUTE:  # Otherwise, the expected type may be that of a secret value.
         if block := intended_block(context):
             name = as_code(context.placed.attribute.name)
             return f"{name} only takes this in a nested block, such as {as_code(block)}"
@@ -268,7 +268,7 @@ def _describe_whole_resource(context: Context, resource_type: str) -> str:
     return f"{_requirement(context)} a string, not a whole `{resource_type}` (an attribute is missing)"
 
 
-def describe_tfvars_misfit(site: ErrorSite) -> str:
+def describe_tfvars_misfit(site: FailureSite) -> str:
     """Returns the sentence for an entry in tfvars that doesn't fit its type. It only has names from the type."""
     failure = site.failure
     assert failure.expected
@@ -296,7 +296,7 @@ def _describe_contrast(requirement: _Requirement, expected: str, actual: str) ->
     return f"{requirement} {expected}, not {actual}"
 
 
-def _describe_results(site: ErrorSite) -> str:
+def _describe_results(site: FailureSite) -> str:
     """Returns the sentence for the results of a conditional that have no type in common."""
     failure = site.failure
     assert failure.expected

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
 
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.semantic.context import Context
 from splat_ls.semantic.references import address_length, prefix, whole_block
 from splat_ls.sources.declaration import owner_address
@@ -48,7 +48,7 @@ def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
     return SharedCause(owner_address(placed), part, has_repair=has_repair)
 
 
-def cause_in_variables(variables: Sequence[str], site: ErrorSite) -> SharedCause | None:
+def cause_in_variables(variables: Sequence[str], site: FailureSite) -> SharedCause | None:
     """Returns the cause that's the values of some variables together, None if there are none.
 
     Each block that they switch off is a cause of its own, because repairing the uses of one leaves the others.
@@ -58,7 +58,7 @@ def cause_in_variables(variables: Sequence[str], site: ErrorSite) -> SharedCause
     return SharedCause(variables[0], (*variables[1:], _empty_block(site) or ""), is_switch=True)
 
 
-def _empty_block(site: ErrorSite) -> str | None:
+def _empty_block(site: FailureSite) -> str | None:
     """Returns the block that the failing value is made of: the `x` of `x[0].id`, `one(x).id` or `values(x)[*].id`."""
     code = site.context.node
     if provenance := site.provenance:

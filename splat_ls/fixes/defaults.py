@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, with_replaced, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
@@ -19,7 +19,7 @@ from splat_ls.text.span import Span
 from splat_ls.value.value import Tristate
 
 
-def absence_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the candidates for a value that a call leaves null, empty or without an instance."""
     context = site.context
     null = failing_null(site)
@@ -85,7 +85,7 @@ def null_collection_fix(context: Context) -> Fix | None:
     return proven(replace_node(context, f"coalesce({context.text}, {empty})"))
 
 
-def null_filter_fix(context: Context, site: ErrorSite) -> Fix | None:
+def null_filter_fix(context: Context, site: FailureSite) -> Fix | None:
     """Returns the fix that adds `if s.health != null` to `[for s in var.services : s.health.path]`.
 
     `context` is the traversal that fails. The filter drops elements, so only the author can tell whether it's right.

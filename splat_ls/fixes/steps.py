@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from functools import partial
 
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.map_keys import skipped_key
 from splat_ls.fixes.fix import Fix, alternative, guess, manual, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
@@ -26,7 +26,7 @@ from splat_ls.value.type import Kind
 from splat_ls.value.value import Provenance
 
 
-def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes that correct a name, or read it from the element that has it."""
     context = site.context
     node, at = site.position
@@ -63,7 +63,7 @@ def unknown_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
         yield _with_value(site)
 
 
-def _with_value(site: ErrorSite) -> Fix | None:
+def _with_value(site: FailureSite) -> Fix | None:
     """Returns the fix for `disk.size`, where the element's type is unknown, so that any name passes after `value`."""
     context = site.context
     node, _ = site.position
@@ -82,7 +82,7 @@ def _with_value(site: ErrorSite) -> Fix | None:
     return proven(fix)
 
 
-def _without_value(site: ErrorSite, loop: Iteration) -> Fix | None:
+def _without_value(site: FailureSite, loop: Iteration) -> Fix | None:
     """Returns the fix for `s.value.zone`, where `s` is a variable of a `for`."""
     node, _ = site.position
     steps = equivalent_steps(node, site.context.source_text, 1)
@@ -104,14 +104,14 @@ def _holds_attribute(splat: Splat, name: str) -> bool:
     return splat.source_text.endswith(f"{name}s")
 
 
-def _from_element(site: ErrorSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:
+def _from_element(site: FailureSite, candidates: Iterable[Iteration], steps: str) -> Iterator[Fix | None]:
     """Yields a fix for each iteration whose elements have the missing attribute."""
     for iteration in candidates:
         if site.name in attribute_names(iteration.source.value().each):
             yield replace_node(site.context, iteration.element_code + steps)
 
 
-def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes for `list.name`."""
     context = site.context
     node, at = site.position
@@ -147,7 +147,7 @@ def list_attribute_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     yield first_element(context, collection, steps)
 
 
-def _steps_into_loop(site: ErrorSite) -> Fix | None:
+def _steps_into_loop(site: FailureSite) -> Fix | None:
     """Returns the fix that writes `[for o in x : o.nics][0].ip` as `[for o in x : o.nics[0].ip]`."""
     context = site.context
     node, at = site.position
@@ -164,7 +164,7 @@ def _is_search(node: Expression | None) -> bool:
     return isinstance(node, For) and node.condition is not None
 
 
-def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes for `set[0].id`."""
     context = site.context
     node, at = site.position
@@ -186,7 +186,7 @@ def set_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
     yield guess(replace_node(context, code + for_all), "all elements")
 
 
-def splat_index_fixes(site: ErrorSite) -> Iterator[Fix | None]:
+def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes for `x[*].id[0]`, where the index is meant for the list."""
     splat = site.splat
     assert splat

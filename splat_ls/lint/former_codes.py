@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.failures.absence import missing_instance
-from splat_ls.failures.error_site import ErrorKind, ErrorSite
+from splat_ls.failures.failure_site import FailureSite, SiteKind
 from splat_ls.lint.reported import Reported
 from splat_ls.lint.rule import Violation
 from splat_ls.module.variant import World
@@ -44,7 +44,7 @@ def former_codes(reported: Reported) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
     if reported.rule.code in _NEVER_MOVED:
         return
-    lacks_value = reported.problem.lacks_value if reported.problem else reported.rule.explains_absence
+    lacks_value = reported.blamed.lacks_value if reported.blamed else reported.rule.explains_absence
     if code := _BY_WORLD.get((reported.world, lacks_value)):
         yield code
     yield from _older_codes(reported.rule.code, reported.violation)
@@ -57,8 +57,8 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
     `fails-by-default` off mustn't hide every failure.
     """
     attribute = violation.context.attribute
-    sites = [ErrorSite(attribute, failure) for failure in violation.explains]
-    if isinstance(violation.subject, ErrorSite):
+    sites = [FailureSite(attribute, failure) for failure in violation.explains]
+    if isinstance(violation.subject, FailureSite):
         sites = [violation.subject]
     for site in sites:
         if (in_plan := site.recurs_in(attribute.in_plan)) and in_plan.is_certain:
@@ -73,20 +73,20 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
     subject = violation.subject
     context = violation.context
     match subject:
-        case ErrorSite() if code == "bracketed-splat":
+        case FailureSite() if code == "bracketed-splat":
             # Brackets in a local or a `for_each` used to be reported by the failure at their use.
-            yield "missing-splat" if subject.kind is ErrorKind.MISSING_SPLAT else "type-mismatch"
+            yield "missing-splat" if subject.kind is SiteKind.MISSING_SPLAT else "type-mismatch"
             if subject.step and has_splat(context.node):
                 yield from _codes_of_use(context)
-        case ErrorSite() if code == "wrong-instance-key":
+        case FailureSite() if code == "wrong-instance-key":
             yield "type-mismatch"  # `[for zone in local.zones : x[zone]]`
-        case ErrorSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
+        case FailureSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
             # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
             # So does the splat of a remote module's output, until `init` shows that it's a map.
             yield from _codes_of_use(context)
-        case ErrorSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
+        case FailureSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
             yield "type-mismatch"  # `"ids: ${sort(x[*].id)}"`
         case Splat() if code == "invalid-splat" and subject.site.is_legacy:
             yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from functools import cache, partial
 
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.quoting import place_in_type
 from splat_ls.fixes.fix import Fix
 from splat_ls.lint.checker import comments_in
@@ -83,7 +83,7 @@ def _findings(
         for violation in rule.check_tfvars(value):
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
-            if isinstance(violation.subject, ErrorSite):
+            if isinstance(violation.subject, FailureSite):
                 # A value that doesn't fit is hidden as a whole, even if only a misspelled key is underlined.
                 # So a comment at `web = {` hides the `imgae` below it, and so does a baseline entry for that object.
                 if comments.hides(rule.code, [_short_span(violation.context).start]):

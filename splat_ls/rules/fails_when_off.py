@@ -3,7 +3,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from splat_ls.failures.shared_cause import SharedCause
-from splat_ls.failures.type_errors import type_errors
+from splat_ls.failures.unexpected_failures import unexpected_failures
 from splat_ls.fixes.defaults import missing_instance_fixes
 from splat_ls.intent.switches import guarding_variables, is_switch
 from splat_ls.lint.rule import Category, Rule, Violation
@@ -17,7 +17,7 @@ from splat_ls.text.record import replace
 from splat_ls.value.failure import Failure
 from splat_ls.value.type import Kind
 from splat_ls.value.value import FALSE, TRUE, Tristate, Value, string_value
-from splat_ls.worlds.default_errors import default_errors
+from splat_ls.worlds.plan_failures import plan_failures
 
 
 class FailsWhenOff(Rule):
@@ -116,7 +116,9 @@ def _certain_failure(reference: BlockReference, plan: AttributeContext) -> Failu
 def _fails_already(reference: BlockReference) -> bool:
     """Returns whether another rule reports the read, even one that's off: `x[0].nmae`, or `x[0]` with the defaults."""
     attribute = reference.context.attribute
-    return any(site.context.node is reference.node for site in (*type_errors(attribute), *default_errors(attribute)))
+    return any(
+        site.context.node is reference.node for site in (*unexpected_failures(attribute), *plan_failures(attribute))
+    )
 
 
 def _is_refused(tried: AttributeContext, addresses: list[str]) -> bool:

@@ -6,7 +6,7 @@ from itertools import chain
 
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import all_names, as_clause
-from splat_ls.failures.type_errors import type_errors
+from splat_ls.failures.unexpected_failures import unexpected_failures
 from splat_ls.intent.typos import attribute_names, names_with_same_words, similar_names
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
@@ -24,7 +24,7 @@ from splat_ls.text.span import Span
 from splat_ls.value.failure import FailureKind
 from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Value
-from splat_ls.worlds.default_errors import deciding_variables, default_errors
+from splat_ls.worlds.plan_failures import deciding_variables, plan_failures
 
 
 class TemplateError(Rule):
@@ -150,7 +150,7 @@ def _failing_value(use: _Use) -> Violation | None:
     module = use.context.module
     block = TemplateCall(use.context.placed, use.call, use.template)
     template = AttributeContext(module, PlacedAttribute(use.template, start=0, blocks=(block,)))
-    for site in chain(type_errors(template), default_errors(template)):
+    for site in chain(unexpected_failures(template), plan_failures(template)):
         if site.failure.kind is FailureKind.UNLISTED and not site.is_typo:
             continue  # The provider may be newer than its table.
         # Only names are quoted, because a string in a template may be a secret.

@@ -25,7 +25,7 @@ from splat_ls.text.span import Offset, RelOffset, Span
 _CONFLICT: Final = re.compile(r"<{7}[^\r\n]*")
 
 
-class ErrorKind(Enum):
+class ParseErrorKind(Enum):
     VALUE = "a value that doesn't parse"
     STRUCTURE = "an unclosed block, or code that's neither an argument nor a block"
     READABLE = "invalid code that's still read in full, such as an argument that's set twice"
@@ -33,7 +33,7 @@ class ErrorKind(Enum):
 
 
 class ParseError(Record):
-    kind: ErrorKind
+    kind: ParseErrorKind
     span: Span
     reason: str
     anchor: Offset
@@ -48,18 +48,18 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
     if "\r" in code and "\n" not in code:
         # HCL sees a single line, so a comment at the top hides the whole file.
         reason = "The lines of this file end in CR. Save it with LF or CRLF"
-        yield ParseError(ErrorKind.STRUCTURE, Span(0, 0), reason, anchor=0, may_hide_splat=True)
+        yield ParseError(ParseErrorKind.STRUCTURE, Span(0, 0), reason, anchor=0, may_hide_splat=True)
         return
     groups = list(_by_top_level_block(tree, skip))
     if conflict := _merge_conflict(tree.text, list(chain(*groups))):
         yield conflict
         return
     for errors in groups:
-        if all(error.kind is not ErrorKind.STRUCTURE for error in errors):
+        if all(error.kind is not ParseErrorKind.STRUCTURE for error in errors):
             yield from errors
             continue
         # A repeated argument is never the cause: after a lost `}`, the arguments of two blocks are mixed.
-        first = next(error for error in errors if error.kind in (ErrorKind.VALUE, ErrorKind.STRUCTURE))
+        first = next(error for error in errors if error.kind in (ParseErrorKind.VALUE, ParseErrorKind.STRUCTURE))
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
 
 
@@ -93,7 +93,7 @@ def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[P
         errors += sorted([*stray, *_in_arguments(tree.text, block, start, skip)], key=lambda error: error.span)
         if not block.body.is_closed:
             header = Span(block.start, block.body_start).shifted(start)
-            errors.append(ParseError(ErrorKind.STRUCTURE, header, "This block isn't closed", header.start))
+            errors.append(ParseError(ParseErrorKind.STRUCTURE, header, "This block isn't closed", header.start))
     yield errors
 
 
@@ -104,7 +104,7 @@ def _in_arguments(
     if depth > MAX_BLOCKS:
         header = Span(block.start, block.body_start).shifted(section_start)
         reason = f"This block is nested more than {MAX_BLOCKS} levels deep"
-        yield ParseError(ErrorKind.UNSUPPORTED, header, reason, header.start, may_hide_splat=True)
+        yield ParseError(ParseErrorKind.UNSUPPORTED, header, reason, header.start, may_hide_splat=True)
     is_multiline = text.startswith(("\n", "\r\n"), section_start + block.body_start)
     names = set()
     for offset, attribute in block.attributes:
@@ -112,14 +112,16 @@ def _in_arguments(
         end = start + len(attribute.text)
         if start not in skip and not surely_parses(attribute.text, attribute.value_start) and attribute.value is None:
             token, reason = why_unparsable(attribute.text, attribute.value_start)
-            kind = ErrorKind.UNSUPPORTED if token.type == TOO_DEEP else ErrorKind.VALUE
+            kind = ParseErrorKind.UNSUPPORTED if token.type == TOO_DEEP else ParseErrorKind.VALUE
             span = Span(token.start, token.end).shifted(start)
             yield ParseError(kind, span, reason, start, may_hide_splat=_has_splat(attribute.text))
         elif attribute.name in names:
             reason = f"`{attribute.name}` is already set in this block"
-            yield ParseError(ErrorKind.READABLE, attribute.name_span.shifted(start), reason, start)
+            yield ParseError(ParseErrorKind.READABLE, attribute.name_span.shifted(start), reason, start)
         elif is_multiline and text.startswith("}", end):
-            yield ParseError(ErrorKind.READABLE, Span(end, end + 1), "Expected a line break before this `}`", start)
+            yield ParseError(
+                ParseErrorKind.READABLE, Span(end, end + 1), "Expected a line break before this `}`", start
+            )
         names.add(attribute.name)
     for inner in block.blocks:
         yield from _in_arguments(text, inner, section_start, skip, depth + 1)
@@ -133,9 +135,9 @@ def _stray_code(section: Section, start: Offset, stray: Sequence[RelOffset], exp
     end_of = dict(pairwise([*starts, len(section.text)]))
     for offset in stray:
         code = section.text[offset : end_of[offset]]
-        kind = ErrorKind.STRUCTURE
+        kind = ParseErrorKind.STRUCTURE
         if ATTRIBUTE.match(code):
-            kind = ErrorKind.UNSUPPORTED
+            kind = ParseErrorKind.UNSUPPORTED
             reason = "Expected a block, not an argument"
         elif code.startswith("}"):
             reason = "This `}` has no matching `{`"

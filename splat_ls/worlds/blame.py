@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from splat_ls.failures.absence import is_absence, is_switched_off
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.quoting import may_quote
 from splat_ls.module.module import Module
 from splat_ls.module.variant import Entries
@@ -17,14 +17,14 @@ from splat_ls.value.failure import Failure, FailureKind
 from splat_ls.value.shown import Detail
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate, Value
-from splat_ls.worlds.call_failures import Evidence, InnerFailure
-from splat_ls.worlds.call_path import InnerAttribute
+from splat_ls.worlds.call_failures import ChildFailure, Evidence
+from splat_ls.worlds.call_path import ChildAttribute
 
 _MAX_ENTRIES: Final = 100
 """In a longer argument, no entry is named. Each takes an evaluation."""
 
 
-def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evidence) -> Iterator[str]:
+def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evidence) -> Iterator[str]:
     """Yields the names of the variables that a failure needs, the likeliest cause first. The call may not set them."""
     call = failure.attribute.calls[0]
     in_child = failure.in_called_module
@@ -64,7 +64,7 @@ def culprits(failure: InnerFailure, caller: Module, child: Module, evidence: Evi
     yield from changed
 
 
-def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | None:
+def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | None:
     """Returns the `["db"]` or `[1]` of the first entry of an argument that fails alone, unless all of them do.
 
     `argument` is evaluated for a plan.
@@ -103,12 +103,12 @@ def failing_entry(failure: InnerFailure, argument: AttributeContext) -> str | No
     return f"[{quoted(value.names[first])}]" if value.names else f"[{first}]"
 
 
-def _is_lookup(site: ErrorSite) -> bool:
+def _is_lookup(site: FailureSite) -> bool:
     """Returns whether a computed key, or a function such as `index`, may have found nothing."""
     return site.name is None and site.failure.kind in (FailureKind.ATTRIBUTE, FailureKind.ELEMENT, FailureKind.VALUE)
 
 
-def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:
+def _is_evident_cause(argument: Value, failure: ChildFailure) -> bool:
     """Returns whether an argument is unknown, a splat of the wrong type, or switches off what's then missing."""
     site = failure.site
     if site.failure.kind is FailureKind.COMPUTED:
@@ -120,7 +120,7 @@ def _is_evident_cause(argument: Value, failure: InnerFailure) -> bool:
     return is_off and (is_switched_off(site) or site.provenance is not None)
 
 
-def _variables_read(attribute: InnerAttribute, module: Module) -> set[str]:
+def _variables_read(attribute: ChildAttribute, module: Module) -> set[str]:
     """Returns the names of a module's variables that an attribute can depend on, maybe through a call."""
     readers: Sequence[PlacedAttribute] = [attribute.placed]
     if attribute.calls:

@@ -40,7 +40,7 @@ class CallStep(Record):
         return self.called_by(caller).shared(key, compute, variables)
 
 
-class InnerAttribute(Record):
+class ChildAttribute(Record):
     """An attribute of a module, or of one that `calls` lead to from there."""
 
     placed: PlacedAttribute
@@ -53,11 +53,11 @@ class InnerAttribute(Record):
         return path + (owner_address(self.placed) or self.placed.blocks[0].type)  # `check` has no address.
 
     @property
-    def in_called_module(self) -> InnerAttribute:
+    def in_called_module(self) -> ChildAttribute:
         """The attribute as the module of the first call sees it."""
         return replace(self, calls=self.calls[1:])
 
-    def behind(self, call: CallStep) -> InnerAttribute:
+    def behind(self, call: CallStep) -> ChildAttribute:
         """Returns the attribute as the caller of its module sees it."""
         return replace(self, calls=(call, *self.calls))
 

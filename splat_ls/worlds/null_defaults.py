@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.semantic.context import AttributeContext, Context
 from splat_ls.semantic.references import canonical, resolved_path
@@ -10,7 +10,7 @@ from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable
 from splat_ls.value.value import Tristate
 
 
-def null_collection(site: ErrorSite, attribute: AttributeContext) -> Context | None:
+def null_collection(site: FailureSite, attribute: AttributeContext) -> Context | None:
     """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
     if not site.context.value().is_null:
         return None  # In `join(",", [var.name])`, only an element is null.

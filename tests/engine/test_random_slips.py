@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.syntax.parse_errors import ErrorKind, parse_errors
+from splat_ls.syntax.parse_errors import ParseErrorKind, parse_errors
 from splat_ls.syntax.tree import Tree
 from tests.support.engine import SEED, binary
 
@@ -40,7 +40,7 @@ def test_only_what_fmt_refuses_is_a_syntax_error(tmp_path):
     for number in range(1_000):
         text = mutated(rng.choice(VALID).read_text("utf-8"), rng)
         (tmp_path / f"{number}.tf").write_text(text, "utf-8")
-        if any(error.kind is not ErrorKind.UNSUPPORTED for error in parse_errors(Tree.of(text))):
+        if any(error.kind is not ParseErrorKind.UNSUPPORTED for error in parse_errors(Tree.of(text))):
             reported.add(f"{number}.tf")
 
     refused = refused_files(tmp_path)

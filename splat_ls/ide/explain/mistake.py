@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from splat_ls.evaluate.inference import Expectation, infer
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.fixes.replace import with_replaced
@@ -30,7 +30,7 @@ from splat_ls.syntax.nodes import Call, Conditional, Expression, Traversal
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.text.markup import code_span
 from splat_ls.text.record import Record, replace
-from splat_ls.value.failure import Demand, FailureKind
+from splat_ls.value.failure import ExpectedBy, FailureKind
 from splat_ls.value.guard import UNGUARDED
 from splat_ls.value.type import Kind
 from splat_ls.value.value import Tristate
@@ -85,7 +85,7 @@ def find_caveat(context: Context) -> str | None:
     return None
 
 
-def failures_in(context: Context) -> list[ErrorSite]:
+def failures_in(context: Context) -> list[FailureSite]:
     """Returns the failures of a node and its parts, but not those of its use."""
     node = context.node
     failures = context.attribute.inference.failures
@@ -93,7 +93,9 @@ def failures_in(context: Context) -> list[ErrorSite]:
         # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
         failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
     inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
-    return [ErrorSite(context.attribute, failure) for failure in inner if failure.demand is not Demand.ATTRIBUTE]
+    return [
+        FailureSite(context.attribute, failure) for failure in inner if failure.expected_by is not ExpectedBy.ATTRIBUTE
+    ]
 
 
 def _undeclared_name(context: Context) -> Mistake | None:
@@ -149,7 +151,7 @@ def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
     return same_finding(finding, among=repaired)
 
 
-def _makes_fail(site: ErrorSite, context: Context) -> bool:
+def _makes_fail(site: FailureSite, context: Context) -> bool:
     """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
     if isinstance(context.node, Expression) and context.value().error:
         return True

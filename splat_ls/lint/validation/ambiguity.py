@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.failures.error_site import error_sites, failures_at
+from splat_ls.failures.failure_site import failure_sites, failures_at
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.expected_type import expectation
 from splat_ls.semantic.context import Context
@@ -69,7 +69,7 @@ def _may_read_key(before: Context, after: Context) -> bool:
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.instances:
-            still_fails = any(after.contains(site.context) for site in error_sites(after.attribute.in_plan))
+            still_fails = any(after.contains(site.context) for site in failure_sites(after.attribute.in_plan))
             return still_fails or not failures_at(before)
     return False
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.failures.absence import missing_instance
-from splat_ls.failures.error_site import error_sites, failures_at
+from splat_ls.failures.failure_site import failure_sites, failures_at
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch
@@ -132,7 +132,7 @@ def _switch_read_by(context: Context) -> Declaration | None:
 
 def _fails_for_nothing(context: Context) -> bool:
     """Returns whether the defaults make a node or its consumer fail for a null, an empty list or a missing instance."""
-    for site in error_sites(context.attribute.in_plan):
+    for site in failure_sites(context.attribute.in_plan):
         is_related = context.contains(site.context) or site.context.contains(context)
         if is_related and (site.failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site)):
             return True

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from splat_ls.failures.error_site import ErrorSite, error_sites
+from splat_ls.failures.failure_site import FailureSite, failure_sites
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import is_other_short_word
 from splat_ls.module.module import Module
@@ -22,24 +22,24 @@ from splat_ls.syntax.nodes import (
     walk,
 )
 from splat_ls.text.span import RelOffset, TextEdit
-from splat_ls.value.failure import Demand, Failure, FailureKind
+from splat_ls.value.failure import ExpectedBy, Failure, FailureKind
 from splat_ls.value.guard import Guard, GuardKind
 from splat_ls.value.type import BOOL, NUMBER, Kind, Type
 from splat_ls.value.value import Tristate, Value
 
 
-def type_errors(attribute: AttributeContext) -> list[ErrorSite]:
+def unexpected_failures(attribute: AttributeContext) -> list[FailureSite]:
     """Returns the failures that the author doesn't expect, in source order."""
-    sites = [site for site in error_sites(attribute) if not is_intended(site)]
+    sites = [site for site in failure_sites(attribute) if not is_intended(site)]
     return sorted(sites, key=lambda site: site.failure.operand.start)
 
 
-def is_repaired_by(site: ErrorSite, changed: Context, code: str) -> bool:
+def is_repaired_by(site: FailureSite, changed: Context, code: str) -> bool:
     """Returns whether the failure goes away if a node of this or another attribute is replaced."""
 
     def remaining_operands(attribute: AttributeContext) -> set[tuple[RelOffset, RelOffset]]:
         edited = AttributeContext(attribute.module, changed.placed).edited([TextEdit(changed.span(), code)])
-        sites = type_errors(AttributeContext(edited.module, attribute.placed))
+        sites = unexpected_failures(AttributeContext(edited.module, attribute.placed))
         return {(remaining.failure.operand.start, remaining.failure.operand.end) for remaining in sites}
 
     def moved(offset: RelOffset) -> RelOffset:
@@ -62,7 +62,7 @@ def would_parse_strings(actual: Value, expected: Type) -> bool:
     return expected in (NUMBER, BOOL) and actual.type.kind is Kind.STRING
 
 
-def is_intended(site: ErrorSite) -> bool:
+def is_intended(site: FailureSite) -> bool:
     """Returns whether the author expects a failure, and handles it with `try`, `can` or a condition."""
     failure = site.failure
     if failure.kind is FailureKind.COMPUTED:
@@ -93,12 +93,12 @@ def is_intended(site: ErrorSite) -> bool:
     match failure:
         case Failure(kind=FailureKind.VALUE, node=Call(name="one")):
             return False  # `one` gets several elements.
-        case Failure(kind=FailureKind.NULL, demand=Demand.ATTRIBUTE) if isinstance(site.context.node, Keyword):
+        case Failure(kind=FailureKind.NULL, expected_by=ExpectedBy.ATTRIBUTE) if isinstance(site.context.node, Keyword):
             return False  # `for_each = var.on ? [1] : null`
     return True
 
 
-def _is_in_optional_block(site: ErrorSite) -> bool:
+def _is_in_optional_block(site: FailureSite) -> bool:
     """Returns whether a block only exists if a test passes, which may be about the value that fails in it.
 
     With `for_each = each.value.kind == "disk" ? [1] : []`, `each.value.size` is only read for disks.
@@ -114,7 +114,7 @@ def _is_in_optional_block(site: ErrorSite) -> bool:
     return False
 
 
-def is_assertion(site: ErrorSite) -> bool:
+def is_assertion(site: FailureSite) -> bool:
     """Returns whether a branch fails on purpose, to show a message: `ok ? true : tobool("Set a name")`."""
     match site.failure.node:
         case Call(name="tobool" | "tonumber"):
@@ -126,7 +126,7 @@ def is_assertion(site: ErrorSite) -> bool:
     return False
 
 
-def _is_type_test(site: ErrorSite) -> bool:
+def _is_type_test(site: FailureSite) -> bool:
     """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`."""
     match site.failure.node:
         case Call(name=name) if has_trait(name, Trait.CONVERTS):
@@ -157,7 +157,7 @@ def _probes_type(guard: Guard) -> bool:
     return any(isinstance(node, Call) and node.name == "can" for node in walk(guard.condition))
 
 
-def _has_declared_type(site: ErrorSite) -> bool:
+def _has_declared_type(site: FailureSite) -> bool:
     """Returns whether an object's attributes are fixed, unlike those of an object literal."""
     if site.iterator:
         return True

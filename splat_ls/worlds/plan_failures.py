@@ -5,39 +5,39 @@ from __future__ import annotations
 from collections.abc import Iterator
 from collections.abc import Set as AbstractSet
 
-from splat_ls.failures.error_site import ErrorSite, error_sites
-from splat_ls.failures.type_errors import is_assertion, is_intended
+from splat_ls.failures.failure_site import FailureSite, failure_sites
+from splat_ls.failures.unexpected_failures import is_assertion, is_intended
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import attribute_key
 from splat_ls.syntax.nodes import Binary
 from splat_ls.value.failure import Failure
-from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
+from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeholders
 
 
-def default_errors(attribute: AttributeContext) -> Iterator[ErrorSite]:
+def plan_failures(attribute: AttributeContext) -> Iterator[FailureSite]:
     """Yields the failures that count in a plan, but don't happen for every caller. Their placeholders are unknown."""
     if not attribute.inference.may_fail or not attribute.in_plan.is_surely_evaluated:
         return
     module = attribute.module
     by_placeholders = {frozenset[str](): attribute.in_plan}
-    for site in error_sites(attribute.in_plan):
+    for site in failure_sites(attribute.in_plan):
         if not site.failure.is_certain or is_assertion(site) or _fails_in_general(site, attribute):
             continue
         unknown = placeholders(site, module, [attribute.placed])
         recurrence = recurrence_without(unknown, site, module)
-        if recurrence is None or not counts(site, recurrence):
+        if recurrence is None or not is_reportable(site, recurrence):
             continue
         deciding_values = [module.in_plan.value(variable) for variable in deciding_variables(site, module)]
         if is_unmade_choice(site, deciding_values):
             continue
         planned = AttributeContext(module.with_unknown(unknown), attribute.placed)
-        yield ErrorSite(by_placeholders.setdefault(unknown, planned), recurrence, for_any_caller=attribute)
+        yield FailureSite(by_placeholders.setdefault(unknown, planned), recurrence, for_any_caller=attribute)
 
 
-def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:
+def _fails_in_general(site: FailureSite, attribute: AttributeContext) -> bool:
     """Returns whether a failure also happens without the defaults, and so has a finding already."""
-    for general in error_sites(attribute):
+    for general in failure_sites(attribute):
         is_same = general.failure.operation == site.failure.operation
         # In `var.name + "-copy"`, the other operand has a finding.
         is_same_operator = general.failure.node is site.failure.node and isinstance(site.failure.node, Binary)
@@ -46,8 +46,8 @@ def _fails_in_general(site: ErrorSite, attribute: AttributeContext) -> bool:
     return False
 
 
-def deciding_variables(site: ErrorSite, module: Module) -> list[str]:
-    """Returns a minimal set of variables whose values cause one of a module's `default_errors`."""
+def deciding_variables(site: FailureSite, module: Module) -> list[str]:
+    """Returns a minimal set of variables whose values cause one of a module's `plan_failures`."""
     placed = site.attribute.placed
     variables = sorted(module.variables_read(placed))
     irrelevant = placeholders(site, module, [placed])
@@ -55,14 +55,14 @@ def deciding_variables(site: ErrorSite, module: Module) -> list[str]:
     groups = [variables]
     while groups:
         group = groups.pop()
-        if counts(site, recurrence_without(irrelevant.union(group), site, module)):
+        if is_reportable(site, recurrence_without(irrelevant.union(group), site, module)):
             irrelevant = irrelevant.union(group)
         elif half := len(group) // 2:
             groups += [group[half:], group[:half]]
     return [variable for variable in variables if variable not in irrelevant]
 
 
-def recurrence_without(variables: AbstractSet[str], site: ErrorSite, module: Module) -> Failure | None:
+def recurrence_without(variables: AbstractSet[str], site: FailureSite, module: Module) -> Failure | None:
     """Returns the failure of the same operand in a plan that only knows the types of some variables."""
     placed = site.attribute.placed
     # All failures of an attribute ask for the same inferences.

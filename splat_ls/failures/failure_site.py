@@ -15,18 +15,18 @@ from splat_ls.syntax.nodes import AttributeStep, Call, Conditional, Node, Step, 
 from splat_ls.text.record import Record
 from splat_ls.text.span import RelOffset
 from splat_ls.value.convert import missing_attribute
-from splat_ls.value.failure import Demand, Failure, FailureKind, Stops
+from splat_ls.value.failure import ExpectedBy, Failure, FailureKind, Stops
 from splat_ls.value.value import Provenance
 
 
-class ErrorKind(Enum):
+class SiteKind(Enum):
     SPLAT_INDEX = "an index after `[*]` is applied to each element"
     UNKNOWN_ATTRIBUTE = "a value has no such attribute"
     MISSING_SPLAT = "a list is read like an object, or a set like a list"
     MISMATCH = "a value doesn't fit its use"
 
 
-class ErrorSite(Record):
+class FailureSite(Record):
     """A failure in its attribute."""
 
     attribute: AttributeContext
@@ -76,15 +76,15 @@ class ErrorSite(Record):
         return name
 
     @property
-    def kind(self) -> ErrorKind:
+    def kind(self) -> SiteKind:
         kind = self.failure.kind
         if self.step is None or kind is FailureKind.NULL:
-            return ErrorKind.MISMATCH
+            return SiteKind.MISMATCH
         if self.failure.actual.is_sequence:
-            return ErrorKind.MISSING_SPLAT if kind is FailureKind.TYPE else ErrorKind.MISMATCH
+            return SiteKind.MISSING_SPLAT if kind is FailureKind.TYPE else SiteKind.MISMATCH
         if self.name is not None:
-            return ErrorKind.UNKNOWN_ATTRIBUTE
-        return ErrorKind.SPLAT_INDEX if self.splat else ErrorKind.MISMATCH
+            return SiteKind.UNKNOWN_ATTRIBUTE
+        return SiteKind.SPLAT_INDEX if self.splat else SiteKind.MISMATCH
 
     @property
     def provenance(self) -> Provenance | None:
@@ -95,7 +95,7 @@ class ErrorSite(Record):
         if failure.expected and missing_attribute(failure.actual, failure.expected):
             return failure.actual.provenance  # In `role = module.role`, it doesn't matter how other outputs are built.
         operands = [failure.actual]
-        is_result_refused = failure.demand is Demand.ATTRIBUTE  # In `ami = concat(…)`, the call itself works.
+        is_result_refused = failure.expected_by is ExpectedBy.ATTRIBUTE  # In `ami = concat(…)`, the call itself works.
         if not is_result_refused and isinstance(failure.node, Call | Conditional):
             # In `concat(x[*].id, "a")`, the splat isn't the operand at fault.
             operands += filter(None, map(self.attribute.inference.value_of, children(failure.node)))
@@ -147,16 +147,16 @@ class ErrorSite(Record):
         return None
 
 
-def error_sites(attribute: AttributeContext) -> list[ErrorSite]:
+def failure_sites(attribute: AttributeContext) -> list[FailureSite]:
     """Returns all failures of an attribute."""
     if attribute.takes_addresses or attribute.is_in_unused_connection:
         return []
-    return [ErrorSite(attribute, failure) for failure in attribute.failures]
+    return [FailureSite(attribute, failure) for failure in attribute.failures]
 
 
 def failures_at(context: Context) -> tuple[Failure, ...]:
     """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
-    sites = [*error_sites(context.attribute), *error_sites(context.attribute.in_plan)]
+    sites = [*failure_sites(context.attribute), *failure_sites(context.attribute.in_plan)]
     node = context.unwrapped.node
     # An attribute can have hundreds of failures, and spans are quicker to compare than contexts.
     nearby = [site for site in sites if _touches(site.failure.operand, node)]

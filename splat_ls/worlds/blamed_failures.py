@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from splat_ls.failures.absence import is_absence
-from splat_ls.failures.error_site import ErrorSite
+from splat_ls.failures.failure_site import FailureSite
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.syntax.items import Block, attributes_in
 from splat_ls.text.record import Record, replace
 from splat_ls.worlds.blame import culprits
-from splat_ls.worlds.call_failures import Evidence, InnerFailure, failures_in_call
-from splat_ls.worlds.value_policy import counts, is_unmade_choice, placeholders
+from splat_ls.worlds.call_failures import ChildFailure, Evidence, failures_in_call
+from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeholders
 
 
-class CallProblem(Record):
+class BlamedFailure(Record):
     """A failure in a called module. Its path starts with the call."""
 
-    failure: InnerFailure
+    failure: ChildFailure
     variable: str | None
     """The name of the variable that's to blame. None if the module fails whatever it's given."""
 
@@ -36,31 +36,31 @@ class CallProblem(Record):
         is_short_splat = site.provenance is not None and not site.failure.kind.is_about_type
         return is_absence(site) or is_short_splat
 
-    def site_in(self, caller: Module) -> ErrorSite:
+    def site_in(self, caller: Module) -> FailureSite:
         """Returns the failure with this caller's values. `failure` is shared with other callers and versions."""
         inner = self.failure.attribute
         attribute = inner.evaluated_from(without_placeholders(self.failure, caller))
         failure = self.failure.site.recurs_in(attribute)
         assert failure  # Otherwise, it wouldn't count.
-        return ErrorSite(attribute, failure, for_any_caller=inner.for_any_caller(caller))
+        return FailureSite(attribute, failure, for_any_caller=inner.for_any_caller(caller))
 
 
-def call_problems(caller: Module, call: Block) -> Sequence[CallProblem]:
-    cached = caller.cached((_problems, call), lambda: list(_problems(caller, call))) or ()
-    return [replace(problem, failure=problem.failure.with_context(caller.in_plan)) for problem in cached]
+def blamed_failures(caller: Module, call: Block) -> Sequence[BlamedFailure]:
+    cached = caller.cached((_blame_failures, call), lambda: list(_blame_failures(caller, call))) or ()
+    return [replace(blamed, failure=blamed.failure.with_context(caller.in_plan)) for blamed in cached]
 
 
-def argument_problems(argument: AttributeContext) -> list[CallProblem]:
+def argument_failures(argument: AttributeContext) -> list[BlamedFailure]:
     """Returns the failures in a called module that are reported at an argument of the call."""
     if argument.child is None:
         return []
-    problems = call_problems(argument.module, argument.placed.blocks[0])
-    return [problem for problem in problems if problem.argument == argument.placed.attribute.name]
+    failures = blamed_failures(argument.module, argument.placed.blocks[0])
+    return [blamed for blamed in failures if blamed.argument == argument.placed.attribute.name]
 
 
-def is_wrong_splat_for_any_input(problem: CallProblem, argument: AttributeContext) -> bool:
+def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeContext) -> bool:
     """Returns whether an argument holds a splat or `for` whose type the module refuses, whatever the variables are."""
-    failure = problem.failure
+    failure = blamed.failure
     if not failure.site.failure.kind.is_about_type or not argument.inference.value.provenance_within:
         return False
     if failure.in_called_module.attribute.calls:
@@ -68,13 +68,13 @@ def is_wrong_splat_for_any_input(problem: CallProblem, argument: AttributeContex
     return Evidence.CERTAIN.accepts(failure.recurs_from(argument.module))
 
 
-def without_placeholders(failure: InnerFailure, caller: Module) -> Module:
+def without_placeholders(failure: ChildFailure, caller: Module) -> Module:
     """Returns the caller's plan with the values that count for a failure."""
     arguments = attributes_in(failure.attribute.calls[0].block)
     return caller.with_unknown(placeholders(failure.site, caller, arguments))
 
 
-def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
+def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
     """Yields the problems of a call for the cache, so their failures have no context."""
     placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
     if placed is None:
@@ -88,18 +88,18 @@ def _problems(caller: Module, call: Block) -> Iterator[CallProblem]:
     for failure in failures_in_call(source, evidence):
         values = without_placeholders(failure, caller)
         recurrence = failure.recurs_from(values)
-        if not counts(failure.site, recurrence) or not evidence.accepts(recurrence):
+        if not is_reportable(failure.site, recurrence) or not evidence.accepts(recurrence):
             continue
         if _passes_on_unmade_choice(failure, caller):
             continue
         suspects = culprits(failure, values, child, evidence)
         if failure.is_certain:
-            yield CallProblem(replace(failure, context=None), variable=next(suspects, None))
+            yield BlamedFailure(replace(failure, context=None), variable=next(suspects, None))
         elif splat := next((variable for variable in suspects if variable in splats), None):
-            yield CallProblem(replace(failure, context=None), variable=splat)
+            yield BlamedFailure(replace(failure, context=None), variable=splat)
 
 
-def _passes_on_unmade_choice(failure: InnerFailure, caller: Module) -> bool:
+def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
     """Returns whether a call only fails because the caller's own alternatives are all unset.
 
     The caller leaves the choice to its users, just as the called module does. For example, it passes
@@ -114,7 +114,7 @@ def _passes_on_unmade_choice(failure: InnerFailure, caller: Module) -> bool:
         if value.data not in (None, ""):
             continue  # It's set, and each test takes an evaluation of the call.
         recurrence = failure.recurs_from(caller.with_unknown(unknown | {variable}))
-        if not counts(failure.site, recurrence):
+        if not is_reportable(failure.site, recurrence):
             deciding_values.append(value)
     return is_unmade_choice(failure.site, deciding_values)
 
