@@ -28,7 +28,7 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import leading_address
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.render import one_line
@@ -174,7 +174,7 @@ def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
         label = ""
 
 
-def _failure(context: Context) -> str:
+def _failure(context: NodeContext) -> str:
     """Returns why an expression has no value. Only a finding can say that it fails."""
     site = max(failures_in(context), key=lambda site: site.failure.is_certain, default=None)
     if site is None:

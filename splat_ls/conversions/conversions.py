@@ -13,7 +13,7 @@ from splat_ls.conversions.type_change import TypeChange, find_observer
 from splat_ls.evaluate.evaluate import apply_steps
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import replace_node
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
@@ -39,7 +39,7 @@ class Refusal(Record):
     """Whether the conversion would be plain and exact without a comment in the way."""
 
 
-def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
+def convert_to_for(context: NodeContext, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
     """Converts the splats of a traversal to `for` expressions. Returns None for other nodes."""
     found = splats(context)
     if not found:
@@ -66,7 +66,7 @@ def convert_to_for(context: Context, naming: Naming = Naming.LETTERS) -> Fix | R
     return _type_shows(observer)
 
 
-def convert_to_splat(context: Context) -> Fix | Refusal | None:
+def convert_to_splat(context: NodeContext) -> Fix | Refusal | None:
     """Converts a `for` or a legacy splat to a full splat.
 
     Returns None if the code doesn't have the form of one, and a refusal if it does, but the value could change.
@@ -82,7 +82,7 @@ def convert_to_splat(context: Context) -> Fix | Refusal | None:
     return None
 
 
-def convert_to_legacy(context: Context) -> Fix | Refusal | None:
+def convert_to_legacy(context: NodeContext) -> Fix | Refusal | None:
     """Converts a full splat to a legacy splat. Returns None if none does the same."""
     if not isinstance(context.node, Traversal):
         return None
@@ -90,14 +90,14 @@ def convert_to_legacy(context: Context) -> Fix | Refusal | None:
     return rewrite(context, new) if new else None
 
 
-def rewrite(context: Context, new: str, remark: str = "") -> Fix | Refusal:
+def rewrite(context: NodeContext, new: str, remark: str = "") -> Fix | Refusal:
     """Replaces a node by an expression with the same value."""
     if not keeps_comments(context.text, new):
         return Refusal("A comment would be lost", is_only_comment=not remark)
     return replace_node(context, new, remark=remark) or Refusal("The result wouldn't parse")
 
 
-def _loop_to_splat(context: Context, loop: For) -> Fix | Refusal | None:
+def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
     """Converts `[for o in x : o.a]` to `x[*].a`, unless the code around it could tell them apart."""
     new = from_for(loop, context.source_text, context.scope)
     if new is None:
@@ -185,7 +185,7 @@ def _stays_tuple(splat: Splat) -> bool:
     return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
 
 
-def _observer(context: Context, changed_levels: Sequence[bool]) -> str | None:
+def _observer(context: NodeContext, changed_levels: Sequence[bool]) -> str | None:
     """Returns an operation that notices if nested lists change their type. The levels start with the outermost."""
     depths = [depth for depth, is_changed in enumerate(changed_levels) if is_changed]
     if not depths:
@@ -197,7 +197,7 @@ def _type_shows(observer: str) -> Refusal:
     return Refusal(f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}")
 
 
-def loop_sources(context: Context) -> Iterator[Context]:
+def loop_sources(context: NodeContext) -> Iterator[NodeContext]:
     """Yields the source of a `for`, then those of the loops that are its whole body."""
     while isinstance(loop := context.node, For):
         yield context.inside(loop.source)
@@ -208,7 +208,7 @@ def _may_be_untyped_null(source: Value) -> bool:
     return source.type.untyped and source.null is not Nullness.NEVER
 
 
-def _try_tells_apart(context: Context, source: Value) -> bool:
+def _try_tells_apart(context: NodeContext, source: Value) -> bool:
     """Returns whether the source may be a null, which makes a splat empty but makes `try` skip a `for`."""
     match context.enclosing_try:
         case None:
@@ -218,7 +218,7 @@ def _try_tells_apart(context: Context, source: Value) -> bool:
     return not source.is_collection or _may_be_untyped_null(source)
 
 
-def _only_splat_fails(context: Context, splat: Node) -> bool:
+def _only_splat_fails(context: NodeContext, splat: Node) -> bool:
     """Returns whether a splat may fail where its `for` works. The node of `context` is one of the two."""
     if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
         return True

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from splat_ls.intent.instance_keys import has_same_count
 from splat_ls.intent.switches import is_switch
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.render import equivalent_steps
@@ -27,7 +27,7 @@ from splat_ls.value.type import Kind
 from splat_ls.value.value import Nullness
 
 
-def modern_idiom(context: Context) -> str | None:
+def modern_idiom(context: NodeContext) -> str | None:
     """Returns today's code for an old idiom. None for other nodes, or if the value could change."""
     match context.node:
         case Call(name="element", arguments=(list_, Number(text="0"))):
@@ -43,7 +43,7 @@ def modern_idiom(context: Context) -> str | None:
     return None
 
 
-def _first(context: Context, list_: Expression) -> str | None:
+def _first(context: NodeContext, list_: Expression) -> str | None:
     """Writes the first element of `x[*].a` as `x[0].a`, and that of `concat(x[*].a, [b])` as `try(x[0].a, b)`."""
     if splat := _indexable_splat(context, list_):
         return _indexed(splat, "0")
@@ -56,7 +56,7 @@ def _first(context: Context, list_: Expression) -> str | None:
     return None
 
 
-def _with_own_index(context: Context, list_: Expression) -> str | None:
+def _with_own_index(context: NodeContext, list_: Expression) -> str | None:
     """Returns `x[count.index].a` if the block around has the same `count`, so that `element` never wraps around."""
     splat = _indexable_splat(context, list_)
     if splat is None or context.binds("count"):
@@ -67,7 +67,7 @@ def _with_own_index(context: Context, list_: Expression) -> str | None:
     return _indexed(splat, "count.index")
 
 
-def _only(context: Context, condition: Expression, result: Expression) -> str | None:
+def _only(context: NodeContext, condition: Expression, result: Expression) -> str | None:
     """Returns `one(x[*].a)` for `length(x) > 0 ? x[0].a : null`, if `x` has one instance at most."""
     match unwrap(condition):
         case Binary(operator=">", left=Call(name="length", arguments=(counted,)), right=Number(text="0")):
@@ -85,7 +85,7 @@ def _only(context: Context, condition: Expression, result: Expression) -> str | 
     return None
 
 
-def _only_or_empty(context: Context, list_: Expression) -> str | None:
+def _only_or_empty(context: NodeContext, list_: Expression) -> str | None:
     """Returns `try(x[0].a, "")` for `join("", x[*].a)`, if `x` has one instance at most."""
     splat = _indexable_splat(context, list_)
     if splat is None:
@@ -101,7 +101,7 @@ def _only_or_empty(context: Context, list_: Expression) -> str | None:
     return f'try({_indexed(splat, "0")}, "")'
 
 
-def _indexable_splat(context: Context, node: Expression) -> Splat | None:
+def _indexable_splat(context: NodeContext, node: Expression) -> Splat | None:
     """Returns the splat `x[*].a` that a node is, if `x[i].a` is surely the same as its element `i`."""
     found = splats(context.inside(unwrap(node)))
     if len(found) != 1:

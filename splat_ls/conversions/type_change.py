@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 
 from splat_ls.functions.signatures import signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.readers import iterator_uses, readers, readers_in_child, variable_uses
 from splat_ls.semantic.splats import splats
 from splat_ls.syntax.nodes import (
@@ -55,11 +55,11 @@ class TypeChange(Record):
         return replace(self, depth=self.depth + levels)
 
 
-_Effects: TypeAlias = Iterator[tuple[Context, TypeChange] | str]
+_Effects: TypeAlias = Iterator[tuple[NodeContext, TypeChange] | str]
 """The expressions whose type changes in turn, and the names of the operations whose result may change."""
 
 
-def find_observer(context: Context, change: TypeChange) -> str | None:
+def find_observer(context: NodeContext, change: TypeChange) -> str | None:
     """Returns the name of an operation whose result may depend on a change to a node's type, None if there's none."""
     waiting = [(context, change)]
     seen = set()
@@ -78,7 +78,7 @@ def find_observer(context: Context, change: TypeChange) -> str | None:
     return None
 
 
-def _effects(context: Context, change: TypeChange) -> _Effects:
+def _effects(context: NodeContext, change: TypeChange) -> _Effects:
     """Yields the effects of a change on the code that uses a node directly."""
     if not context.parents:
         yield from _attribute_effects(context, change)
@@ -110,7 +110,7 @@ def _effects(context: Context, change: TypeChange) -> _Effects:
             yield parent.parent, change.nested(1)
 
 
-def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Effects:
     """Yields the effects of a change to one argument of a call."""
     name = call.name
     result = argument.parent
@@ -139,7 +139,7 @@ def _call_effects(argument: Context, call: Call, change: TypeChange) -> _Effects
         yield result, change.nested(_ADDED_DEPTH.get(name, 0))
 
 
-def _argument_values(context: Context, call: Call) -> list[Value]:
+def _argument_values(context: NodeContext, call: Call) -> list[Value]:
     """Returns the value of each argument; for one with `...`, that of any of its elements."""
     values = [context.value(argument) for argument in call.arguments]
     if call.expand:
@@ -153,7 +153,7 @@ def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
     return [*values, values[-1]] if call.expand else list(values)
 
 
-def _search_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+def _search_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Effects:
     """Follows a change into `contains(list, wanted)` or `index`, which compare each element with `==`."""
     values = _argument_values(argument.parent, call)
     if argument.node is call.arguments[0]:
@@ -164,7 +164,7 @@ def _search_effects(argument: Context, call: Call, change: TypeChange) -> _Effec
         yield f"`{call.name}`"
 
 
-def _lookup_effects(argument: Context, call: Call, change: TypeChange) -> _Effects:
+def _lookup_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Effects:
     """Follows a change into `lookup(map, key, default)`, which converts the default to the element type."""
     result = argument.parent
     values = _argument_values(result, call)
@@ -176,7 +176,7 @@ def _lookup_effects(argument: Context, call: Call, change: TypeChange) -> _Effec
         yield result, change
 
 
-def _conversion_effects(result: Context, name: str, change: TypeChange) -> _Effects:
+def _conversion_effects(result: NodeContext, name: str, change: TypeChange) -> _Effects:
     """Follows a change into a function such as `toset`, which treats a list and a tuple alike."""
     if change.depth == 0:
         if not result.value().length:
@@ -187,7 +187,7 @@ def _conversion_effects(result: Context, name: str, change: TypeChange) -> _Effe
         yield result, change
 
 
-def _returns_tuple_anyway(argument: Context, call: Call) -> bool:
+def _returns_tuple_anyway(argument: NodeContext, call: Call) -> bool:
     """Returns whether the result is a tuple, whatever the argument's type: `flatten(x)`, `concat(x, [1])`."""
     if call.name != "concat":
         return call.name == "flatten"
@@ -196,7 +196,7 @@ def _returns_tuple_anyway(argument: Context, call: Call) -> bool:
     return any(other.type.kind is Kind.TUPLE for other in others)
 
 
-def _may_be_splatted(context: Context) -> bool:
+def _may_be_splatted(context: NodeContext) -> bool:
     """Returns whether a node is the source of a splat, or a list that may become one elsewhere."""
     if context.value().is_sequence:
         return True
@@ -210,7 +210,7 @@ def _has_fixed_type(function: str) -> bool:
     return known is not None and known.result.is_exact
 
 
-def _attribute_effects(context: Context, change: TypeChange) -> _Effects:
+def _attribute_effects(context: NodeContext, change: TypeChange) -> _Effects:
     """Yields the effects of a change to an attribute's whole value.
 
     A reference reaches that value after some steps, such as the `.x` of `local.x`, so the change is nested as deep.
@@ -235,7 +235,7 @@ def _attribute_effects(context: Context, change: TypeChange) -> _Effects:
             yield from _after_steps(readers(module, f"terraform_data.{label}"), change.nested(steps))
 
 
-def _after_steps(traversals: Iterable[Context], change: TypeChange) -> _Effects:
+def _after_steps(traversals: Iterable[NodeContext], change: TypeChange) -> _Effects:
     """Yields the change to each traversal, given the change to its root. A splat passes it on."""
     for context in traversals:
         assert isinstance(context.node, Traversal)
@@ -259,7 +259,7 @@ def _affects_equality(change: TypeChange, other: Value) -> bool:
     return True
 
 
-def _affects_unification(context: Context, change: TypeChange, operands: Sequence[Value]) -> bool:
+def _affects_unification(context: NodeContext, change: TypeChange, operands: Sequence[Value]) -> bool:
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.failures.failure_site import FailureSite
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import BlockReference, block_reference
 from splat_ls.syntax.nodes import Call, Traversal
@@ -39,7 +39,7 @@ def missing_instance(site: FailureSite) -> BlockReference | None:
     return reference if reference and reference.key is site.step else None
 
 
-def failing_null(site: FailureSite) -> Context | None:
+def failing_null(site: FailureSite) -> NodeContext | None:
     """Returns the expression that's null: the operand of a failure, or the `x` of `x.id`."""
     if not site.failure.actual.is_null:
         return None
@@ -48,7 +48,7 @@ def failing_null(site: FailureSite) -> Context | None:
     return site.context.inside(site.position[0].source) if site.is_at_first_step else None
 
 
-def unused_fallback(null: Context) -> Context | None:
+def unused_fallback(null: NodeContext) -> NodeContext | None:
     """Returns the `{}` of `try(x.optional, {})` or `lookup(x, "optional", {})`, if a null comes from that call."""
     null = through_locals(null)
     match null.node:

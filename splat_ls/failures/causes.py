@@ -17,7 +17,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.nesting import list_items
 from splat_ls.intent.single_objects import is_one_object
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import binding_iteration, upstream
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import direct_uses, variable_uses
@@ -61,7 +61,7 @@ class Cause(Record):
     """An expression that makes its uses fail, and the code with which they work."""
 
     kind: CauseKind
-    context: Context
+    context: NodeContext
     repair: str
     message: str | None = None
     """Replaces the message about the failing use, if that would hide the point."""
@@ -70,7 +70,7 @@ class Cause(Record):
 def possible_causes(site: FailureSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
-    detectors: list[Callable[[Context], Cause | None]] = [empty_fallback, _swapped_variables]
+    detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
         detectors.append(_one_object)  # If `upper(rule.value.name)` gets null, the block has found its element.
     detectors.append(_not_expanded)
@@ -88,7 +88,7 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
                 yield suspect
 
 
-def empty_fallback(fallback: Context) -> Cause | None:
+def empty_fallback(fallback: NodeContext) -> Cause | None:
     """Suspects the `[]` of `fileexists(path) ? jsondecode(file(path)) : []`, whose other result can have any type."""
     if not isinstance(fallback.node, Tuple | Object) or not isinstance(fallback.consumer, Conditional):
         return None
@@ -104,7 +104,7 @@ def empty_fallback(fallback: Context) -> Cause | None:
     return Cause(CauseKind.EMPTY_FALLBACK, fallback, "[]", message=message)
 
 
-def _swapped_variables(source: Context) -> Cause | None:
+def _swapped_variables(source: NodeContext) -> Cause | None:
     """Suspects `for host, name in var.hosts : host.ip`, where the key is used as an object and the value isn't."""
     loop = source.consuming_loop
     if loop is None or loop.key_name is None:
@@ -139,7 +139,7 @@ def _with_swapped_names(loop: For | TemplateFor, text: str) -> str:
     return apply_edits(text, edits)[loop.start : loop.end]
 
 
-def _one_object(context: Context) -> Cause | None:
+def _one_object(context: NodeContext) -> Cause | None:
     """Suspects the `for_each = var.disk` of a `dynamic` block, and `var.on ? var.disk : {}`."""
     if not context.is_dynamic_for_each:
         return None
@@ -160,7 +160,7 @@ def _one_object(context: Context) -> Cause | None:
     return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
 
 
-def _placeholder(context: Context) -> Cause | None:
+def _placeholder(context: NodeContext) -> Cause | None:
     """Suspects the `for_each = var.disk == null ? [] : [1]` of a `dynamic` block that reads `disk.value.size`."""
     if not context.is_dynamic_for_each:
         return None
@@ -171,7 +171,7 @@ def _placeholder(context: Context) -> Cause | None:
     return None
 
 
-def _not_expanded(context: Context) -> Cause | None:
+def _not_expanded(context: NodeContext) -> Cause | None:
     """Suspects `coalesce(ids)`, `concat(lists)` and `concat([], lists)`, which just return their last argument."""
     call = context.node
     if not isinstance(call, Call) or call.expand or not call.arguments:
@@ -193,7 +193,7 @@ def with_expansion(call: Call, text: str) -> str:
     return f"{text[call.start : end]}...{text[end : call.end].removeprefix(',')}"
 
 
-def _optional_instance(context: Context) -> Cause | None:
+def _optional_instance(context: NodeContext) -> Cause | None:
     """Suspects the local `id = aws_eip.nat[*].id`, if the block has one instance or none."""
     if context.placed.blocks[0].type != "locals":
         return None
@@ -208,7 +208,7 @@ def _optional_instance(context: Context) -> Cause | None:
     return Cause(CauseKind.OPTIONAL_INSTANCE, context, f"one({context.text})")
 
 
-def _nested_lists(context: Context) -> Cause | None:
+def _nested_lists(context: NodeContext) -> Cause | None:
     """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
     match context.node:
         case For(body=Traversal()) if isinstance(context.consumer, Traversal):
@@ -227,7 +227,7 @@ def _nested_lists(context: Context) -> Cause | None:
     return Cause(CauseKind.BRACKETS if isinstance(context.node, Tuple) else CauseKind.NESTED_LISTS, context, repair)
 
 
-def _picks_inner_list(lists: Context) -> bool:
+def _picks_inner_list(lists: NodeContext) -> bool:
     """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
 
     def search(attribute: AttributeContext) -> bool:
@@ -241,7 +241,7 @@ def _picks_inner_list(lists: Context) -> bool:
     return lists.attribute.cached((_picks_inner_list, lists.node.start, lists.node.end), search)  # Each use asks.
 
 
-def _loop_over_lists(context: Context) -> Cause | None:
+def _loop_over_lists(context: NodeContext) -> Cause | None:
     """Suspects the source of `[for nic in var.hosts[*].nics : nic.ip]`."""
     if not context.consuming_loop and not context.is_for_each:
         return None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import Enum
 
 from splat_ls.intent.typos import attribute_names, is_typo
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.references import whole_block
 from splat_ls.semantic.splats import Splat, splats
@@ -40,7 +40,7 @@ class FailureSite(Record):
         return self.failure.operand if isinstance(self.failure.operand, Step) else None
 
     @property
-    def context(self) -> Context:
+    def context(self) -> NodeContext:
         """The context of the operand at fault; for a step, that of its traversal."""
         return self.attribute.context_of(self.failure.node if self.step else self.failure.operand).unwrapped
 
@@ -154,7 +154,7 @@ def failure_sites(attribute: AttributeContext) -> list[FailureSite]:
     return [FailureSite(attribute, failure) for failure in attribute.failures]
 
 
-def failures_at(context: Context) -> tuple[Failure, ...]:
+def failures_at(context: NodeContext) -> tuple[Failure, ...]:
     """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
     sites = [*failure_sites(context.attribute), *failure_sites(context.attribute.in_plan)]
     node = context.unwrapped.node

@@ -22,7 +22,7 @@ from splat_ls.failures.type_words import (
 )
 from splat_ls.functions.signatures import signature
 from splat_ls.intent.single_objects import intended_block, is_assigned_block
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import exact_address
 from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role
@@ -126,7 +126,7 @@ def describe_catch(site: FailureSite) -> str | None:
     return "the fallback always wins" if is_certain else "the fallback hides this"
 
 
-def describe_unused_fallback(null: Context) -> str:
+def describe_unused_fallback(null: NodeContext) -> str:
     """Returns why a `try` or `lookup` gives null. It's empty if the null comes from elsewhere."""
     fallback = unused_fallback(null)
     if fallback is None:
@@ -262,7 +262,7 @@ def _describe_mismatch(site: FailureSite) -> str:
     return _describe_contrast(_requirement(context), expected, actual)
 
 
-def _describe_whole_resource(context: Context, resource_type: str) -> str:
+def _describe_whole_resource(context: NodeContext, resource_type: str) -> str:
     if context.is_in_string:
         return f"Can't insert a whole `{resource_type}` into a string (an attribute is missing)"
     return f"{_requirement(context)} a string, not a whole `{resource_type}` (an attribute is missing)"
@@ -318,7 +318,7 @@ def _describe_results(site: FailureSite) -> str:
     return "The results have different types"
 
 
-def _is_meant_to_be_joined(operand: Context, value: Value) -> bool:
+def _is_meant_to_be_joined(operand: NodeContext, value: Value) -> bool:
     """Returns whether `+` is used to concatenate, as in `"a" + name` or `ids + more`, but not `ports + 1`."""
     match operand.consumer:
         case Binary(operator="+", left=left, right=right):
@@ -347,7 +347,7 @@ class _Requirement(Record):
         return f"{self.subject} {self.verb.plain}"
 
 
-def _requirement(context: Context) -> _Requirement:
+def _requirement(context: NodeContext) -> _Requirement:
     node = context.outer.node
     match context.consumer:
         case Call(name="lookup", arguments=(_, _, default)) if default is node:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.splat.render import one_line
 from splat_ls.text.markup import code_span
 
@@ -30,7 +30,7 @@ def short_code(text: str) -> str | None:
     return as_code(text) if len(one_line(text)) <= _MAX_CODE else None
 
 
-def attribute_name(context: Context) -> str:
+def attribute_name(context: NodeContext) -> str:
     """Returns the name of the attribute that a node is in, for use in a sentence: `local.ids`, `for_each`."""
     name = context.placed.attribute.name
     return as_code(f"local.{name}" if context.placed.blocks[0].type == "locals" else name)

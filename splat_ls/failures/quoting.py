@@ -14,7 +14,7 @@ from typing import Final
 
 from splat_ls.module.module import Module
 from splat_ls.module.variant import World
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.sources.declaration import tfvars_address
 from splat_ls.syntax.nodes import AttributeStep, Expression, Literal, ObjectItem, Tuple, key_name, walk
 from splat_ls.syntax.parser import parse_expression
@@ -47,7 +47,7 @@ def may_write(original: str, replacement: str, attribute: AttributeContext) -> b
     return _names(new) <= _names(old) | _OWN_NAMES
 
 
-def place_in_type(entry: Context) -> str:
+def place_in_type(entry: NodeContext) -> str:
     """Names a node in a tfvars file without any of its text, by its place in the type: `var.hosts[*].port`."""
     place = entry.attribute.child_variable
     type_ = entry.module.value(place).type

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Sequence
 
 from splat_ls.failures.failure_site import FailureSite
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import address_length, prefix, whole_block
 from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Traversal, walk
@@ -40,7 +40,7 @@ class SharedCause(Record):
         return self.address, self.part, self.calls
 
 
-def cause_at(context: Context, *, has_repair: bool = False) -> SharedCause:
+def cause_at(context: NodeContext, *, has_repair: bool = False) -> SharedCause:
     """Returns the cause that's an expression."""
     placed = context.placed
     node = context.node

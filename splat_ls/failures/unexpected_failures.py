@@ -6,7 +6,7 @@ from splat_ls.failures.failure_site import FailureSite, failure_sites
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.typos import is_other_short_word
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import binding_iteration
 from splat_ls.semantic.references import leading_address
 from splat_ls.syntax.nodes import (
@@ -34,7 +34,7 @@ def unexpected_failures(attribute: AttributeContext) -> list[FailureSite]:
     return sorted(sites, key=lambda site: site.failure.operand.start)
 
 
-def is_repaired_by(site: FailureSite, changed: Context, code: str) -> bool:
+def is_repaired_by(site: FailureSite, changed: NodeContext, code: str) -> bool:
     """Returns whether the failure goes away if a node of this or another attribute is replaced."""
 
     def remaining_operands(attribute: AttributeContext) -> set[tuple[RelOffset, RelOffset]]:
@@ -136,7 +136,7 @@ def _is_type_test(site: FailureSite) -> bool:
     return False
 
 
-def _has_other_reading(context: Context) -> bool:
+def _has_other_reading(context: NodeContext) -> bool:
     """Returns whether a value that fails in `try` is also read by a later argument: `try(v.name, v)`."""
     call = context.enclosing_try
     if call is None:

@@ -9,13 +9,13 @@ from splat_ls.fixes.fix import Fix, alternative, proven
 from splat_ls.fixes.one_element import likely_element, own_element
 from splat_ls.fixes.replace import current_syntax, replace_node, without_brackets
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import plain_splat
 from splat_ls.syntax.nodes import IndexStep, Template, Tuple
 
 
-def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
+def bracket_fixes(context: NodeContext, node: Tuple) -> Iterator[Fix | None]:
     """Yields the fixes that make one flat list of the items in brackets."""
     items = [context.inside(item) for item in node.items]
     items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
@@ -34,21 +34,21 @@ def bracket_fixes(context: Context, node: Tuple) -> Iterator[Fix | None]:
     yield from fixes
 
 
-def _lists_instances(items: Sequence[Context]) -> bool:
+def _lists_instances(items: Sequence[NodeContext]) -> bool:
     """Returns whether the items are like `[x[*].ip, x[1].ip]`, where the star probably stands for an index."""
     references = [reference for item in items if (reference := block_reference(item))]
     picked = {reference.block for reference in references if isinstance(reference.key, IndexStep)}
     return any(reference.block in picked and not isinstance(reference.key, IndexStep) for reference in references)
 
 
-def _flat_lists(context: Context, items: Sequence[Context]) -> Iterator[Fix | None]:
+def _flat_lists(context: NodeContext, items: Sequence[NodeContext]) -> Iterator[Fix | None]:
     if all(item.value().type.kinds for item in items):
         yield replace_node(context, f"concat({', '.join(_lists(items))})")
     # This keeps comments, takes sets, and works whether or not an item of unknown type is a list.
     yield replace_node(context, f"flatten({context.text})")
 
 
-def _lists(items: Sequence[Context]) -> Iterator[str]:
+def _lists(items: Sequence[NodeContext]) -> Iterator[str]:
     """Yields the code of the items that are lists, and of the other items between them in brackets."""
     for is_list, group in groupby(items, lambda item: item.value().is_sequence):
         codes = [current_syntax(item) for item in group]

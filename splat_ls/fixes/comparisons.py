@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.replace import replace_node, with_replaced
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import plain_splat
 from splat_ls.syntax.nodes import unwrap
 from splat_ls.value.value import Nullness
 
 
-def element_test(many: Context, operator: str, single: Context) -> Fix | None:
+def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix | None:
     """Returns the fix for `var.hosts[*].name == "web"`."""
     if single.value().data == "":  # That's meant as a test for emptiness.
         code = f"length({many.text}) {operator} 0"
@@ -21,7 +21,7 @@ def element_test(many: Context, operator: str, single: Context) -> Fix | None:
     return replace_node(many.parent, code)
 
 
-def with_same_types(list_side: Context, operator: str, tuple_side: Context) -> Fix | None:
+def with_same_types(list_side: NodeContext, operator: str, tuple_side: NodeContext) -> Fix | None:
     """Returns the fix that compares two lists or two lengths, None if the elements have different types too."""
     if tuple_side.value().length == 0:
         # `tolist([])` has no element type, so it isn't equal to an empty list of strings.
@@ -34,7 +34,7 @@ def with_same_types(list_side: Context, operator: str, tuple_side: Context) -> F
     return replace_node(comparison, with_replaced(comparison, {tuple_side.span(): f"tolist({tuple_side.text})"}))
 
 
-def _length(list_side: Context) -> str:
+def _length(list_side: NodeContext) -> str:
     """Returns the code for the length of a list, which is 0 for a null default."""
     code = list_side.text
     if splat := plain_splat(list_side):

@@ -9,7 +9,7 @@ from splat_ls.failures.failure_site import FailureSite
 from splat_ls.fixes.fix import Fix, guess, proven
 from splat_ls.fixes.replace import replace_node, with_replaced, without_brackets
 from splat_ls.intent.switches import has_at_most_one, is_switch
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.readers import direct_uses, final_uses, parameter_for
 from splat_ls.semantic.references import BlockReference, prefix
 from splat_ls.semantic.splats import Splat, plain_splat
@@ -55,7 +55,7 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
         yield _unless_required(replace_node(context, f"try({context.text}, null)"), context)
 
 
-def _unless_required(fix: Fix | None, replaced: Context) -> Fix | None:
+def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
     """Keeps a fix that gives null out of the message if a provider gets that: `policy_arn = x[0].arn`.
 
     Null fails if the argument is required, and the providers' tables don't say which are.
@@ -68,7 +68,7 @@ def _unless_required(fix: Fix | None, replaced: Context) -> Fix | None:
     return fix
 
 
-def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
+def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
     """Yields the fixes for the splat in `element(x[*].id, 0)`."""
     match context.consumer:
         case Call(name="element", arguments=(_, index)):
@@ -79,13 +79,13 @@ def empty_splat_fixes(context: Context) -> Iterator[Fix | None]:
             yield _unless_required(replace_node(call, f"try({call.text}, null)"), call)
 
 
-def null_collection_fix(context: Context) -> Fix | None:
+def null_collection_fix(context: NodeContext) -> Fix | None:
     """Returns the fix that takes an empty collection for null in `length(var.names)`."""
     empty = "{}" if context.value().is_map else "[]"
     return proven(replace_node(context, f"coalesce({context.text}, {empty})"))
 
 
-def null_filter_fix(context: Context, site: FailureSite) -> Fix | None:
+def null_filter_fix(context: NodeContext, site: FailureSite) -> Fix | None:
     """Returns the fix that adds `if s.health != null` to `[for s in var.services : s.health.path]`.
 
     `context` is the traversal that fails. The filter drops elements, so only the author can tell whether it's right.
@@ -129,7 +129,7 @@ def null_splat_fix(splat: Splat) -> Fix | None:
     return proven(replace_node(splat.context, source, splat.site.source))
 
 
-def refuses_null(context: Context) -> bool:
+def refuses_null(context: NodeContext) -> bool:
     """Returns whether a node is an argument of a function that doesn't take null there."""
     if context.consuming_function in ("format", "formatlist"):
         return True  # Their signatures allow null, but `%s` doesn't.

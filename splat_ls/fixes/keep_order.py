@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from splat_ls.fixes.fix import SORTED_BY_KEY, Fix, for_update, proven
 from splat_ls.fixes.replace import key_and_element_names, replace_node
 from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_position, key_list, shows_order
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import BlockReference, number_of, whole_block
 from splat_ls.syntax.nodes import Expression, Tuple, reads_loop
 from splat_ls.text.record import replace
 
 
-def ordered_loop(context: Context, source: Expression, steps: str) -> str | None:
+def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | None:
     """Returns a loop that applies steps to a block's instances, in the order of the list that their keys come from.
 
     None if there's no such list, or if `values` would do as well.
@@ -37,7 +37,7 @@ def ordered_loop(context: Context, source: Expression, steps: str) -> str | None
     return f"[for {', '.join(loop.names)} in {keys.code} : {instances}[{key}]{steps}{condition}]"
 
 
-def list_fixes(context: Context, source: Expression, steps: str, rest: str = "") -> Iterator[Fix | None]:
+def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str = "") -> Iterator[Fix | None]:
     """Yields the fixes that apply `steps` to each element of a map, and `rest` to the list of the results."""
     values = f"values({context.placed.text_of(source)})"
     if steps:
@@ -66,7 +66,7 @@ def key_at_position(reference: BlockReference) -> str | None:
         return None
     number = number_of(reference.key)
     match keys:
-        case KeyList(source=Context(node=Tuple(items=items)), loop=None) if number is not None:
+        case KeyList(source=NodeContext(node=Tuple(items=items)), loop=None) if number is not None:
             if number not in range(len(items)):
                 return None  # `x[2]`, with `toset(["eu", "us"])`
             return keys.source.one_line_of(items[number])  # `"eu"` instead of `["eu", "us"][0]`

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Fix
 from splat_ls.intent.typos import similar_attribute
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import Object, ObjectItem, key_name
 from splat_ls.text.record import replace
 from splat_ls.text.span import TextEdit
@@ -24,7 +24,7 @@ def undeclared_keys(literal: Object, type_: Type) -> Iterator[tuple[ObjectItem, 
             yield item, name, similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
 
 
-def rename_key(literal: Context, item: ObjectItem, name: str) -> Fix:
+def rename_key(literal: NodeContext, item: ObjectItem, name: str) -> Fix:
     """Returns the fix that renames a key. A quoted key keeps its quotes, which JSON requires."""
     written = literal.placed.text_of(item.key)
     new = f'"{name}"' if written.startswith('"') else name

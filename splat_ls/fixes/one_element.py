@@ -9,7 +9,7 @@ from splat_ls.fixes.nulls import null_fails_at
 from splat_ls.fixes.replace import replace_node, without_brackets
 from splat_ls.intent.instance_keys import is_nested_block, likely_keys, own_keys, own_repetition
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.references import canonical, exact_address, indexed_list, whole_block
 from splat_ls.semantic.self_references import has_self, is_own_block
@@ -18,7 +18,7 @@ from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tuple, children, unwrap
 
 
-def own_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
+def own_element(context: NodeContext, collection: Expression, steps: str) -> Iterator[Fix | None]:
     """Yields the fixes that pick the element that belongs to the instance, loop or condition around a node."""
     if has_self(context) and is_own_block(context, collection):
         yield replace_node(context, f"self{steps}")
@@ -34,7 +34,7 @@ def own_element(context: Context, collection: Expression, steps: str) -> Iterato
         yield proven(replace_node(context, f"{context.placed.text_of(collection)}[{key}]{steps}"))
 
 
-def likely_element(context: Context, collection: Expression, steps: str) -> Iterator[Fix | None]:
+def likely_element(context: NodeContext, collection: Expression, steps: str) -> Iterator[Fix | None]:
     """Yields the fixes that pick an element on weaker evidence than `own_element`."""
     code = context.placed.text_of(collection)
     if is_nested_block(context, collection):
@@ -64,7 +64,7 @@ def own_instance(splat: Splat) -> Fix | None:
     return None
 
 
-def is_in_same_string(context: Context, code: str) -> bool:
+def is_in_same_string(context: NodeContext, code: str) -> bool:
     """Returns whether the string around a node already has some code, as `"${zone} of ${var.zones}"` has `zone`."""
     if not context.is_in_string:
         return False
@@ -72,11 +72,11 @@ def is_in_same_string(context: Context, code: str) -> bool:
     return any(isinstance(part, Interpolation) and context.one_line_of(part.expression) == code for part in parts)
 
 
-def first_element(context: Context, collection: Expression, steps: str) -> Fix | None:
+def first_element(context: NodeContext, collection: Expression, steps: str) -> Fix | None:
     return guess(replace_node(context, f"{context.placed.text_of(collection)}[0]{steps}"), "only the first")
 
 
-def one_value_fixes(context: Context) -> Iterator[Fix | None]:
+def one_value_fixes(context: NodeContext) -> Iterator[Fix | None]:
     """Yields the fixes that replace a list by the one element that's meant, from the strongest evidence down."""
     match context.node:
         case Tuple(items=(item,)):

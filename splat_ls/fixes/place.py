@@ -5,12 +5,12 @@ from __future__ import annotations
 from splat_ls.failures.phrases import as_code
 from splat_ls.fixes.fix import Applicability, Fix
 from splat_ls.fixes.replace import WITHOUT_BRACKETS
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import Call, For, Node, Template, Tuple
 from splat_ls.text.record import replace
 
 
-def with_place(fix: Fix, subject: Context) -> Fix:
+def with_place(fix: Fix, subject: NodeContext) -> Fix:
     """Returns a fix with the words for its place, unless it replaces the node that a finding underlines."""
     if fix.applicability is Applicability.GUESS:
         return fix  # It's only in a menu, which applies it.

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping
 
 from splat_ls.fixes.fix import Fix, for_update, guess
 from splat_ls.fixes.replace import replace_node, with_replaced
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import Interpolation, Literal, Template, Tuple, unwrap
 from splat_ls.text.span import Span
 
 
-def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
+def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
     """Yields the fixes that use all elements of an interpolated list, whose code is `code`."""
     parent = context.outer.parent
     template = parent.node
@@ -34,7 +34,7 @@ def string_fixes(context: Context, code: str) -> Iterator[Fix | None]:
     yield guess(replace_node(context, f"jsonencode({code})"), "as JSON")
 
 
-def _string_for_each_element(context: Context, template: Template, codes: Mapping[Span, str]) -> str | None:
+def _string_for_each_element(context: NodeContext, template: Template, codes: Mapping[Span, str]) -> str | None:
     """Returns a template as a call of `formatlist` or `concat`. `codes` replace some of its interpolations."""
     pattern = ""
     arguments = []
@@ -57,7 +57,7 @@ def _string_for_each_element(context: Context, template: Template, codes: Mappin
     return f'formatlist("{pattern}", {", ".join(arguments)})'
 
 
-def _is_part_of_word(context: Context) -> bool:
+def _is_part_of_word(context: NodeContext) -> bool:
     """Returns whether an interpolation is inside an address or a path: `"https://${…}"`, `"${…}:443"`."""
     interpolation = context.outer.node
     before = context.source_text[interpolation.start - 1]

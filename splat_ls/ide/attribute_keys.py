@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.value_path import ANY, ValuePath, Wildcard, from_key, in_element, in_entry, path_through
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import argument_context, binding_iteration
 from splat_ls.sources.declaration import Declaration, Repetition
 from splat_ls.syntax.nodes import (
@@ -36,8 +36,8 @@ _MAX_LOOKUPS: Final = 5_000
 class Key(Record):
     """An item of an object, or of an object type."""
 
-    name: Context
-    value: Context
+    name: NodeContext
+    value: NodeContext
 
 
 class Output(Record):
@@ -46,14 +46,14 @@ class Output(Record):
 
 
 class _Lookup(Record):
-    context: Context
+    context: NodeContext
     path: ValuePath
 
 
 _Results: TypeAlias = Iterator[Key | Output | _Lookup]
 
 
-def defining_keys(start: Context, path: ValuePath) -> list[Key | Output]:
+def defining_keys(start: NodeContext, path: ValuePath) -> list[Key | Output]:
     """Returns the keys and outputs that define the end of a path into a node's value. Providers have none."""
     found: list[Key | Output] = []
     waiting = [_Lookup(start, path)]
@@ -68,7 +68,7 @@ def defining_keys(start: Context, path: ValuePath) -> list[Key | Output]:
     return found
 
 
-def _trace(context: Context, path: ValuePath) -> _Results:
+def _trace(context: NodeContext, path: ValuePath) -> _Results:
     match node := context.node:
         case Conditional():
             yield _Lookup(context.inside(node.yes), path)
@@ -94,7 +94,7 @@ def _trace(context: Context, path: ValuePath) -> _Results:
             yield from _trace_name(context, node.name, path)
 
 
-def _trace_object(context: Context, node: Object, path: ValuePath) -> _Results:
+def _trace_object(context: NodeContext, node: Object, path: ValuePath) -> _Results:
     wanted, *rest = from_key(path)
     for item in node.items:
         name = key_name(item)
@@ -105,7 +105,7 @@ def _trace_object(context: Context, node: Object, path: ValuePath) -> _Results:
             yield Key(context.inside(item).inside(item.key), value)
 
 
-def _trace_loop(context: Context, loop: For, path: ValuePath) -> _Results:
+def _trace_loop(context: NodeContext, loop: For, path: ValuePath) -> _Results:
     body = context.inside(loop.body)
     if not loop.braces:
         yield _Lookup(body, in_element(path))
@@ -122,11 +122,11 @@ def _keeps_keys(loop: For) -> bool:
     return isinstance(loop.key, Variable) and loop.key.name == loop.key_name and not loop.grouping
 
 
-def _is_in_type(context: Context) -> bool:
+def _is_in_type(context: NodeContext) -> bool:
     return context.placed.blocks[-1].type == "variable" and context.placed.attribute.name == "type"
 
 
-def _trace_type(context: Context, constructor: Call, path: ValuePath) -> _Lookup:
+def _trace_type(context: NodeContext, constructor: Call, path: ValuePath) -> _Lookup:
     inner = context.inside(constructor.arguments[0])
     match constructor.name:
         case "list" | "set":
@@ -136,7 +136,7 @@ def _trace_type(context: Context, constructor: Call, path: ValuePath) -> _Lookup
     return _Lookup(inner, path)  # `object({ … })`, `tuple([…])`, `optional(…)`
 
 
-def _trace_function(context: Context, call: Call, path: ValuePath) -> list[_Lookup]:
+def _trace_function(context: NodeContext, call: Call, path: ValuePath) -> list[_Lookup]:
     arguments = [context.inside(argument).unwrapped for argument in call.arguments]
     element = in_element(path)
     match call.name, arguments:
@@ -164,7 +164,7 @@ def _trace_function(context: Context, call: Call, path: ValuePath) -> list[_Look
     return []
 
 
-def _not_overridden(merged: list[Context], name: str | int | Wildcard) -> list[Context]:
+def _not_overridden(merged: list[NodeContext], name: str | int | Wildcard) -> list[NodeContext]:
     """Returns the arguments of `merge` from the last one that spells out a key."""
     for position, argument in reversed(list(enumerate(merged))):
         if isinstance(argument.node, Object) and any(key_name(item) == name for item in argument.node.items):
@@ -172,7 +172,7 @@ def _not_overridden(merged: list[Context], name: str | int | Wildcard) -> list[C
     return merged
 
 
-def _trace_name(context: Context, root: str, path: ValuePath) -> _Results:
+def _trace_name(context: NodeContext, root: str, path: ValuePath) -> _Results:
     """Traces a loop variable, an iterator, `var`, `local` or `module`."""
     name = path[0]
     rest = path[1:]

@@ -10,7 +10,7 @@ from splat_ls.ide.cursor import contexts_at, declared_variables, is_bare_key, is
 from splat_ls.ide.value_path import path_through
 from splat_ls.module.locations import locate, locate_node
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import AttributeStep, Traversal, Variable
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Offset, Span
@@ -34,7 +34,7 @@ def definitions(tree: Tree, module: Module, offset: Offset) -> list[tuple[str, S
     return []
 
 
-def _loop_variable(use: Context, name: str) -> list[tuple[str, Span]]:
+def _loop_variable(use: NodeContext, name: str) -> list[tuple[str, Span]]:
     """Returns the place after `for` where the innermost loop that binds a name declares it."""
     for loop in reversed(use.enclosing_loops):
         for variable in declared_variables(use, loop):

@@ -14,7 +14,7 @@ from splat_ls.ide.explain.repetition import keys_outline
 from splat_ls.ide.explain.shape import is_worth_evaluating
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.items import PlacedAttribute
 from splat_ls.syntax.nodes import Conditional, Traversal, Variable
@@ -44,7 +44,7 @@ def inlay_hint(module: Module, section_start: Offset, placed: PlacedAttribute) -
     return InlayHint(section_start + placed.span(value).end, label)  # That's before a trailing comment.
 
 
-def _label(root: Context) -> str | None:
+def _label(root: NodeContext) -> str | None:
     """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
     if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
         return None
@@ -70,7 +70,7 @@ def _label(root: Context) -> str | None:
     return f"{label} by default"
 
 
-def _is_plain_variable(root: Context) -> bool:
+def _is_plain_variable(root: NodeContext) -> bool:
     """Returns whether a node is a variable, or a part of one like `var.disk.size`."""
     match root.node:
         case Traversal(source=Variable(name="var"), steps=steps):
@@ -78,7 +78,7 @@ def _is_plain_variable(root: Context) -> bool:
     return False
 
 
-def _listed(root: Context, values: Sequence[Value]) -> str | None:
+def _listed(root: NodeContext, values: Sequence[Value]) -> str | None:
     """Lists the different values. Returns None if a value can't be shown, or if the list is too long."""
     outlines = [_outline(root, value) for value in values]
     if not outlines or None in outlines:
@@ -90,12 +90,12 @@ def _listed(root: Context, values: Sequence[Value]) -> str | None:
     return f"keys {text}" if _shows_keys(root) else f"= {text}"
 
 
-def _outline(root: Context, value: Value) -> Outline | None:
+def _outline(root: NodeContext, value: Value) -> Outline | None:
     """Returns what a hint shows of one value, None if any of that is unknown or secret."""
     if _shows_keys(root):
         return keys_outline(value)
     return value_outline(value) if value.is_wholly_known else None
 
 
-def _shows_keys(root: Context) -> bool:
+def _shows_keys(root: NodeContext) -> bool:
     return repetition_of(root.placed) is Repetition.FOR_EACH

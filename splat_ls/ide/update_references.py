@@ -19,7 +19,7 @@ from splat_ls.lint.validation.validate_fix import valid_fixes
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repetition_of
 from splat_ls.rules import RULES
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.readers import dependents, final_uses, is_kept_by_consumer, is_opaque, variable_uses
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.sources.declaration import Declaration, Repetition, block_address
@@ -160,14 +160,14 @@ def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[F
             yield None  # The order is unknown.
 
 
-def _needs_order(context: Context, block: Declaration) -> bool:
+def _needs_order(context: NodeContext, block: Declaration) -> bool:
     """Returns whether code relies on the positions of a block's instances, not just on getting them all."""
     if loop := context.consuming_loop:
         return loop.key_name is not None or is_used_by_position(context.outer.parent)
     return _is_passed_on_as_list(context, block)
 
 
-def _is_passed_on_as_list(context: Context, block: Declaration) -> bool:
+def _is_passed_on_as_list(context: NodeContext, block: Declaration) -> bool:
     """Returns whether a block reaches a loop or a position indirectly: `[for o in try(x, []) : …]`."""
     if not is_kept_by_consumer(context.outer):
         return False
@@ -184,7 +184,7 @@ def _is_passed_on_as_list(context: Context, block: Declaration) -> bool:
     return False
 
 
-def _meant_list(context: Context, block: Declaration) -> bool:
+def _meant_list(context: NodeContext, block: Declaration) -> bool:
     """Returns whether a reference to a whole block has another meaning than it had with `count`."""
     match context.consumer:
         case Binary(left=Keyword()) | Binary(right=Keyword()) | Traversal():
@@ -206,7 +206,7 @@ def _meant_list(context: Context, block: Declaration) -> bool:
     return any(is_opaque(use) or (use.consumer is None and use.placed.blocks[0].type == "output") for use in uses)
 
 
-def _expects_positions(loop: Context, key: str, block: Declaration) -> bool:
+def _expects_positions(loop: NodeContext, key: str, block: Declaration) -> bool:
     """Returns whether `for key, o in block` is written for a list. `for name, o in x : name => …` isn't."""
     if key in (*COUNTERS, "pos", "position"):
         return True
@@ -216,7 +216,7 @@ def _expects_positions(loop: Context, key: str, block: Declaration) -> bool:
     return any(is_used_as_number(use) for use in uses)
 
 
-def _as_list(context: Context, block: Declaration) -> str | None:
+def _as_list(context: NodeContext, block: Declaration) -> str | None:
     """Returns the code for a block's instances in the order that they had with `count`, None if that's unknown."""
     if block.repetition is Repetition.ENABLED:
         return f"{context.text}[*]"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import Splat
 from splat_ls.syntax.nodes import Call, literal_text
 
@@ -20,7 +20,7 @@ def is_idiom(splat: Splat) -> bool:
     return context.is_dynamic_for_each or context.consuming_loop is not None
 
 
-def is_in_empty_join(context: Context) -> bool:
+def is_in_empty_join(context: NodeContext) -> bool:
     """Returns whether a node is in `join("", …)`, the idiom for one optional instance."""
     match context.consumer:
         case Call(name="join", arguments=(separator, *_)):

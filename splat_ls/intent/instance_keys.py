@@ -9,7 +9,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.intent.switches import is_0_or_1, is_on
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import repeating_blocks
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import Iteration, argument_context, iterations, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, prefix, whole_block
@@ -36,7 +36,7 @@ _MAX_STEPS: Final = 10
 """How many blocks and local values in a row are followed."""
 
 
-def own_keys(context: Context, collection: Expression) -> Iterator[str]:
+def own_keys(context: NodeContext, collection: Expression) -> Iterator[str]:
     """Yields the keys of the element that belongs to the instance, loop or condition around a node, best first."""
     module = context.module
     block = whole_block(context, collection)
@@ -59,7 +59,7 @@ def own_keys(context: Context, collection: Expression) -> Iterator[str]:
             yield from known_keys(module, block)
 
 
-def likely_keys(context: Context, collection: Expression) -> Iterator[str]:
+def likely_keys(context: NodeContext, collection: Expression) -> Iterator[str]:
     """Yields the keys that the code around a node suggests for a collection, though they may not exist."""
     if key := _key_of_neighbors(context, collection):
         yield key
@@ -74,7 +74,7 @@ def likely_keys(context: Context, collection: Expression) -> Iterator[str]:
         yield "count.index"
 
 
-def _may_share_numbers(context: Context, block: Declaration) -> bool:
+def _may_share_numbers(context: NodeContext, block: Declaration) -> bool:
     """Returns whether a block and the one around a node both number their instances with `count`."""
     ours = own_repetition(context, Repetition.COUNT)
     theirs = block.expression("count")
@@ -84,7 +84,7 @@ def _may_share_numbers(context: Context, block: Declaration) -> bool:
     return not is_0_or_1(context.module, ours) and not is_0_or_1(context.module, theirs)
 
 
-def _may_share_keys(context: Context, block: Declaration) -> bool:
+def _may_share_keys(context: NodeContext, block: Declaration) -> bool:
     """Returns whether a block and the one around a node take keys of the same form from the same collection.
 
     One over `var.subnets` has other keys than one over `var.route_tables`. So has `"${disk.name}-${role}" => …`.
@@ -99,13 +99,13 @@ def _may_share_keys(context: Context, block: Declaration) -> bool:
     return not _key_origins(ours).isdisjoint(_key_origins(theirs))
 
 
-def _default_keys(for_each: Context) -> set[str]:
+def _default_keys(for_each: NodeContext) -> set[str]:
     """Returns the keys that a `for_each` is known to have with the defaults."""
     default = for_each.in_plan.value()
     return set(default.names or [member.data for member in default.members if isinstance(member.data, str)])
 
 
-def _key_origins(for_each: Context) -> set[object]:
+def _key_origins(for_each: NodeContext) -> set[object]:
     """Returns the collections whose keys, or some of them, a `for_each` has."""
     module = for_each.module
     origins = set(_key_sources(module, for_each.expression, allows_filters=True))
@@ -119,7 +119,7 @@ def _key_origins(for_each: Context) -> set[object]:
     return origins
 
 
-def _key_of_neighbors(context: Context, collection: Expression) -> str | None:
+def _key_of_neighbors(context: NodeContext, collection: Expression) -> str | None:
     """Returns the key with which all other references in a block index a collection: `x[each.value.network]`."""
     block = context.placed.blocks[0]
     if block.type == "locals" or not isinstance(collection, Traversal):
@@ -136,7 +136,7 @@ def _key_of_neighbors(context: Context, collection: Expression) -> str | None:
     return keys.pop() if len(keys) == 1 else None
 
 
-def _binds_same_names(key: Expression, here: Context, there: Context) -> bool:
+def _binds_same_names(key: Expression, here: NodeContext, there: NodeContext) -> bool:
     """Returns whether a key can be copied to another place. That of `[for k in … : x[k]]` can't leave its loop."""
     names = [node.name for node in walk(key) if isinstance(node, Variable)]
     return all(here.binds(name) == there.binds(name) for name in names)
@@ -148,13 +148,13 @@ def known_keys(module: Module, block: Declaration) -> list[str]:
     return [quoted(name).replace("${", "$${").replace("%{", "%%{") for name in names]
 
 
-def own_repetition(context: Context, repetition: Repetition) -> Expression | None:
+def own_repetition(context: NodeContext, repetition: Repetition) -> Expression | None:
     """Returns the `count` or `for_each` of the block around a node, if the node is evaluated for its instances."""
     blocks = repeating_blocks(context.placed)
     return blocks[0].expression(repetition.value) if blocks else None
 
 
-def is_nested_block(context: Context, collection: Expression) -> bool:
+def is_nested_block(context: NodeContext, collection: Expression) -> bool:
     """Returns whether a list is a nested block of a resource, like `root_block_device`. Most occur only once."""
     if not isinstance(collection, Traversal):
         return False
@@ -170,7 +170,7 @@ def is_nested_block(context: Context, collection: Expression) -> bool:
 # -------------------------------------------------------------------------------------------- count
 
 
-def has_same_count(context: Context, block: Declaration) -> bool:
+def has_same_count(context: NodeContext, block: Declaration) -> bool:
     """Returns whether the block around a node has as many instances as another one."""
     counted = counted_list(context)
     if counted and whole_block(context, counted) is block:
@@ -181,7 +181,7 @@ def has_same_count(context: Context, block: Declaration) -> bool:
     return ours is not None and canonical(module, ours) == canonical(module, theirs)
 
 
-def counted_list(context: Context) -> Expression | None:
+def counted_list(context: NodeContext) -> Expression | None:
     """Returns `x` if the block around a node has `count = length(x)` or `count = length(x[*].a)`."""
     match definition(context.module, own_repetition(context, Repetition.COUNT)):
         case Call(name="length", arguments=(argument,)):

@@ -7,7 +7,7 @@ from splat_ls.functions.sequences import ARRAYS
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.module.expected_type import expectation
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, key_steps, parameter_for, readers_in_child
@@ -39,7 +39,7 @@ from splat_ls.value.type import Kind
 class KeyList(Record):
     """The list that a block's keys come from."""
 
-    source: Context
+    source: NodeContext
     loop: For | None = None
     """The `{ for … }` that makes the keys, None for `toset(list)`."""
     switch: str | None = None
@@ -63,7 +63,7 @@ class KeyList(Record):
         return steps_from(unwrap(self.loop.key), self.loop, self.source.source_text)
 
 
-def key_source(module: Module, block: Declaration) -> Context | None:
+def key_source(module: Module, block: Declaration) -> NodeContext | None:
     """Returns the expression that gives a block its keys, through locals and `for_each = another.block`."""
     seen = {block}
     while for_each := argument_context(module, block, "for_each"):
@@ -117,14 +117,14 @@ def has_sorted_keys(module: Module, block: Declaration) -> bool:
     return tuple(written) == module.instances(block).names
 
 
-def is_used_by_position(context: Context) -> bool:
+def is_used_by_position(context: NodeContext) -> bool:
     """Returns whether code picks or pairs the elements of a list by their position."""
     if any(splat.site.rest for splat in splats(context)):
         return True  # `x.*.id[0]`
     return any(_takes_position(use, context) for use in final_uses(context, passes_on=_keeps_order))
 
 
-def is_used_as_number(use: Context) -> bool:
+def is_used_as_number(use: NodeContext) -> bool:
     """Returns whether a loop's key is used like `n == 0`, `n + 1` or `var.zones[n]`."""
     match use.consumer:
         case Binary(operator="==" | "!=", left=left, right=right):
@@ -143,12 +143,12 @@ def is_used_as_number(use: Context) -> bool:
     return False
 
 
-def numeric_key_uses(for_each: Context) -> list[Context]:
+def numeric_key_uses(for_each: NodeContext) -> list[NodeContext]:
     """Returns each `each.key` that the block of a `for_each` uses as a number."""
     return [step.parent for step in key_steps(for_each) if is_used_as_number(step.parent)]
 
 
-def shows_order(context: Context) -> bool:
+def shows_order(context: NodeContext) -> bool:
     """Returns whether the order of a list can affect any result, if only that of an output."""
     for use in final_uses(context):
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
@@ -161,7 +161,7 @@ def shows_order(context: Context) -> bool:
     return False
 
 
-def _keeps_order(use: Context) -> bool:
+def _keeps_order(use: NodeContext) -> bool:
     """Returns whether a list's consumer gives a result whose elements are in the same order."""
     if _is_indexed(use):
         return False
@@ -179,7 +179,7 @@ def _keeps_order(use: Context) -> bool:
     return is_kept_by_consumer(use)
 
 
-def _is_indexed(use: Context) -> bool:
+def _is_indexed(use: NodeContext) -> bool:
     """Returns whether a node is like `local.ids[0]` or `var.ids[0]`."""
     match use.unwrapped.node:
         case Traversal(source=Variable(name="local" | "var"), steps=steps):
@@ -187,7 +187,7 @@ def _is_indexed(use: Context) -> bool:
     return False
 
 
-def _takes_position(use: Context, start: Context) -> bool:
+def _takes_position(use: NodeContext, start: NodeContext) -> bool:
     """Returns whether a final use of the list at `start` depends on the positions of its elements."""
     is_reader = use.attribute is not start.attribute
     if is_reader and _is_indexed(use):
@@ -206,13 +206,13 @@ def _takes_position(use: Context, start: Context) -> bool:
     return isinstance(use.consumer, Traversal)
 
 
-def _is_paired(use: Context) -> bool:
+def _is_paired(use: NodeContext) -> bool:
     """Returns whether a call has another list as an argument, whose order may differ."""
     others = [use.parent.inside(argument) for argument in children(use.parent.node) if argument is not use.node]
     return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
 
 
-def _is_sorted_by_key(context: Context) -> bool:
+def _is_sorted_by_key(context: NodeContext) -> bool:
     """Returns whether a list has the order of `values`, as the `keys(x)` of `zipmap(keys(x), …)` does."""
     match through_locals(context).node:
         case Call(name=name) | Traversal(source=Call(name=name)):

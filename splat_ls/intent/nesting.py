@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from splat_ls.functions.signatures import Trait, has_trait, signature
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.readers import direct_uses, final_uses, is_kept_by_consumer
 from splat_ls.semantic.references import exact_address
 from splat_ls.syntax.nodes import Call, For, ObjectItem, Traversal, Tuple
 from splat_ls.value.type import SEQUENCES
 
 
-def list_items(brackets: Context) -> list[Context]:
+def list_items(brackets: NodeContext) -> list[NodeContext]:
     """Returns the items in brackets that are lists or sets."""
     assert isinstance(brackets.node, Tuple)
     items = [brackets.inside(item) for item in brackets.node.items]
     return [item for item in items if item.value().is_sequence]
 
 
-def is_nesting_wanted(brackets: Context) -> bool:
+def is_nesting_wanted(brackets: NodeContext) -> bool:
     """Returns whether all uses of some brackets take a list of lists."""
     if isinstance(brackets.consumer, Tuple):
         return True  # `[[x[*].id]]`
@@ -26,20 +26,20 @@ def is_nesting_wanted(brackets: Context) -> bool:
     return bool(uses) and all(_takes_lists(use) or _is_flattened_later(use) for use in uses)
 
 
-def _is_flattened_later(use: Context) -> bool:
+def _is_flattened_later(use: NodeContext) -> bool:
     """Returns whether a list only ends up in `flatten`, as in `flatten([for t in var.teams : [t.users[*].id]])`."""
     uses = list(final_uses(use, passes_on=_stays_in_list))
     return bool(uses) and all(has_trait(final.consuming_function, Trait.FLATTENS) for final in uses)
 
 
-def _stays_in_list(use: Context) -> bool:
+def _stays_in_list(use: NodeContext) -> bool:
     match use.consumer:
         case For(braces=True) | ObjectItem():
             return False  # `flatten` doesn't look into objects.
     return is_kept_by_consumer(use) and not has_trait(use.consuming_function, Trait.FLATTENS)
 
 
-def _takes_lists(use: Context) -> bool:
+def _takes_lists(use: NodeContext) -> bool:
     """Returns whether a use makes sense for a list of lists."""
     node = use.unwrapped.node
     if isinstance(node, Traversal) and not exact_address(node):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from splat_ls.intent.typos import attribute_names
 from splat_ls.module.expected_type import expectation
 from splat_ls.schemas.table import argument_type
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.sources.declaration import called_name
 from splat_ls.splat.from_for import from_for, is_over_one_value
 from splat_ls.syntax.nodes import For, Object
@@ -21,7 +21,7 @@ def is_one_object(value: Value) -> bool:
     return value.type.kind is Kind.OBJECT and not value.element and not value.instances
 
 
-def is_loop_over_object(context: Context) -> bool:
+def is_loop_over_object(context: NodeContext) -> bool:
     """Returns whether a node is like `[for vpc in aws_vpc.main : vpc.id]`, which visits the object's attributes."""
     node = context.node
     if not isinstance(node, For):
@@ -31,7 +31,7 @@ def is_loop_over_object(context: Context) -> bool:
     return from_for(node, context.source_text, context.scope) is not None  # The loop only reads that attribute.
 
 
-def is_assigned_block(context: Context) -> bool:
+def is_assigned_block(context: NodeContext) -> bool:
     """Returns whether a node is like the value of `root_block_device = { … }`, as Terraform 0.11 allowed it."""
     if not isinstance(context.node, Object) or context.consumer or called_name(context.placed):
         return False
@@ -39,7 +39,7 @@ def is_assigned_block(context: Context) -> bool:
     return bool(expected.kinds & SEQUENCES) and expected.member(0).kind not in SCALARS
 
 
-def intended_block(context: Context) -> str | None:
+def intended_block(context: NodeContext) -> str | None:
     """Returns the nested block that has a resource's argument with the type that's written, if the resource doesn't.
 
     The `trusted_key_groups` of a distribution are read-only objects, and those in `default_cache_behavior` are IDs.

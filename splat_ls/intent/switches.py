@@ -6,7 +6,7 @@ from functools import partial
 from typing import Final, TypeAlias
 
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import Iteration
 from splat_ls.semantic.optional_collections import OptionalCollection, optional_collection
 from splat_ls.semantic.references import canonical, definition, exact_address, whole_block
@@ -61,7 +61,7 @@ def is_switch_iteration(iteration: Iteration) -> bool:
     return False
 
 
-def is_on(context: Context, block: Declaration) -> bool:
+def is_on(context: NodeContext, block: Declaration) -> bool:
     """Returns whether the code only runs if a block has its one instance: `var.on ? x[0].id : null`."""
     module = context.module
     if not is_switch(module, block):
@@ -71,7 +71,7 @@ def is_on(context: Context, block: Declaration) -> bool:
     return all(canonical(module, fact) in known for fact in needed)
 
 
-def guarding_variables(context: Context) -> set[str]:
+def guarding_variables(context: NodeContext) -> set[str]:
     """Returns the variables that can each keep the code from running: both in `var.a && !var.b ? x[0] : null`."""
     addresses = [exact_address(condition) for condition, _ in _facts_at(context)]
     return {address for address in addresses if address and address.startswith("var.")}
@@ -109,7 +109,7 @@ def _allows_0_1(variable: Declaration) -> bool:
     return False
 
 
-def _facts_at(context: Context) -> list[_Fact]:
+def _facts_at(context: NodeContext) -> list[_Fact]:
     return [fact for guard in context.guard for fact in _implied(context.module, guard.condition, guard.truth)]
 
 

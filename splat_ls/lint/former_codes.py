@@ -14,7 +14,7 @@ from splat_ls.failures.failure_site import FailureSite, SiteKind
 from splat_ls.lint.reported import Reported
 from splat_ls.lint.rule import Violation
 from splat_ls.module.variant import World
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat
@@ -92,13 +92,13 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
         case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
             yield "map-splat"  # `merge(module.site.*...)`
-        case Context(node=Tuple()) if violation.cause and violation.cause.is_here:
+        case NodeContext(node=Tuple()) if violation.cause and violation.cause.is_here:
             yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
-        case Context() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
+        case NodeContext() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
             yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
 
 
-def _codes_of_use(context: Context) -> Iterator[str]:
+def _codes_of_use(context: NodeContext) -> Iterator[str]:
     """Yields the rule that reports any list in a node's place."""
     if context.is_in_string:
         yield "splat-in-string"

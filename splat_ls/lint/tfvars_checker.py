@@ -16,7 +16,7 @@ from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.suppression import Suppressions
 from splat_ls.module.module import Module
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.sources.declaration import tfvars_address
 from splat_ls.syntax.nodes import ObjectItem
 from splat_ls.text.record import replace
@@ -105,7 +105,7 @@ def _findings(
     return sorted(findings, key=lambda finding: finding.span)
 
 
-def _short_span(entry: Context) -> Span:
+def _short_span(entry: NodeContext) -> Span:
     """Returns what to underline for a value. If it has several lines, that's its key, or else its first bracket."""
     if "\n" not in entry.text or entry.consumer is None:
         return entry.short_span

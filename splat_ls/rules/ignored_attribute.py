@@ -10,7 +10,7 @@ from splat_ls.fixes.object_keys import rename_key, undeclared_keys
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, ObjectItem, Tuple, key_name
 from splat_ls.text.record import replace
@@ -122,7 +122,7 @@ variable "queues" {
                 yield replace(_at_key(literal, type_, item, message, meant), subject=literal)
 
 
-def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant: str | None) -> Violation:
+def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, meant: str | None) -> Violation:
     name = key_name(item)
     assert name is not None
     span = literal.span(item.key)
@@ -133,7 +133,7 @@ def _at_key(literal: Context, type_: Type, item: ObjectItem, message: str, meant
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 
-def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
+def _ignored_keys(literal: NodeContext, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
     """Yields the `undeclared_keys` whose value is silently lost."""
     assert isinstance(literal.node, Object)
     for item, name, meant in undeclared_keys(literal.node, type_):
@@ -144,7 +144,7 @@ def _ignored_keys(literal: Context, type_: Type) -> Iterator[tuple[ObjectItem, s
         yield item, name, meant
 
 
-def _object_literals(context: Context, type_: Type, seen: set[Hashable]) -> Iterator[tuple[Context, Type]]:
+def _object_literals(context: NodeContext, type_: Type, seen: set[Hashable]) -> Iterator[tuple[NodeContext, Type]]:
     """Yields the object literals that become a part of a value, each with the object type that it's converted to."""
     if not _has_object(type_):
         return
@@ -159,7 +159,7 @@ def _object_literals(context: Context, type_: Type, seen: set[Hashable]) -> Iter
         yield from _object_literals(context.attribute.context_of(part), expected, seen)
 
 
-def _parts(context: Context, type_: Type) -> list[tuple[Expression, Type]]:
+def _parts(context: NodeContext, type_: Type) -> list[tuple[Expression, Type]]:
     """Returns the expressions that a node passes on, each with the type that it's converted to."""
     match context.node:
         case Object(items=items) if type_.kind in MAPS:

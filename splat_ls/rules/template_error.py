@@ -12,7 +12,7 @@ from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.module.locations import FilePlace
 from splat_ls.module.variant import World
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.template_path import template_at
 from splat_ls.sources.template_file import TemplateCall, TemplateFile
 from splat_ls.syntax.items import PlacedAttribute, is_invalid
@@ -85,12 +85,12 @@ cd ${HOME}/${app} && echo $${PWD}
 class _Use(Record):
     """A `templatefile` call with its template."""
 
-    context: Context
+    context: NodeContext
     call: Call
     template: TemplateFile
 
     @property
-    def variables(self) -> Context:
+    def variables(self) -> NodeContext:
         return self.context.inside(self.call.arguments[1])
 
     def violation(self, place: Node | Span, reason: str) -> Violation:

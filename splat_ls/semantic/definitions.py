@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_name, repeating_blocks
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.references import defining_local, local_of
 from splat_ls.sources.declaration import Declaration
 from splat_ls.sources.file_names import is_linted
@@ -18,7 +18,7 @@ from splat_ls.text.record import Record, replace
 class Iteration(Record):
     """A `for`, a `dynamic` block or a block with `for_each`, as the code inside it sees it."""
 
-    source: Context
+    source: NodeContext
     names: tuple[str, ...]
     """The names that it binds: loop variables, an iterator, or `each`."""
     key_code: str | None
@@ -29,7 +29,7 @@ class Iteration(Record):
         return not self.source.parents
 
 
-def iterations(context: Context) -> Iterator[Iteration]:
+def iterations(context: NodeContext) -> Iterator[Iteration]:
     """Yields the iterations around a node, innermost first."""
     for loop in reversed(context.enclosing_loops):
         source = context.attribute.context_of(loop.source)
@@ -45,7 +45,7 @@ def iterations(context: Context) -> Iterator[Iteration]:
                 yield Iteration(for_each.root, (name,), key_code=f"{name}.key", element_code=f"{name}.value")
 
 
-def binding_iteration(context: Context) -> Iteration | None:
+def binding_iteration(context: NodeContext) -> Iteration | None:
     """Returns the iteration that binds the name that a node starts with, such as the `each` of `each.value.id`."""
     match context.node:
         case Variable(name=name) | Traversal(source=Variable(name=name)):
@@ -53,7 +53,7 @@ def binding_iteration(context: Context) -> Iteration | None:
     return None
 
 
-def argument_context(module: Module, declaration: Declaration, name: str) -> Context | None:
+def argument_context(module: Module, declaration: Declaration, name: str) -> NodeContext | None:
     """Returns the value of a declaration's argument. None if it's missing, doesn't parse, or is in JSON."""
     placed = declaration.placed(name)
     if placed is None or placed.attribute.value is None or not is_linted(declaration.path):
@@ -63,7 +63,7 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Con
     return AttributeContext(module, placed).root.unwrapped
 
 
-def through_locals(context: Context) -> Context:
+def through_locals(context: NodeContext) -> NodeContext:
     """Returns the expression that `local.x` stands for, like `definition`, but in its context."""
     context = context.unwrapped
     local = defining_local(context.module, context.node)
@@ -72,7 +72,7 @@ def through_locals(context: Context) -> Context:
     return argument_context(context.module, local, "value") or context
 
 
-def upstream(context: Context) -> Iterator[Context]:
+def upstream(context: NodeContext) -> Iterator[NodeContext]:
     """Yields the expressions that a node's value may be built from, nearest first, starting with the node itself."""
     waiting = [context]
     seen = set()
@@ -89,7 +89,7 @@ def upstream(context: Context) -> Iterator[Context]:
             waiting.append(local)
 
 
-def local_value(reference: Context) -> Context | None:
+def local_value(reference: NodeContext) -> NodeContext | None:
     """Returns the value of the local that a traversal starts with."""
     local = local_of(reference.module, reference.node)
     if local is None:

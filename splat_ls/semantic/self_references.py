@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import block_reference, whole_block
 from splat_ls.sources.declaration import owner_address
 from splat_ls.syntax.nodes import Expression, IndexStep, LegacyIndexStep, Traversal
 
 
-def has_self(context: Context) -> bool:
+def has_self(context: NodeContext) -> bool:
     """Returns whether a node is in a provisioner or a connection, where `self` is the resource's own instance."""
     return any(block.type in ("provisioner", "connection") for block in context.placed.blocks[1:2])
 
 
-def is_own_block(context: Context, node: Expression) -> bool:
+def is_own_block(context: NodeContext, node: Expression) -> bool:
     """Returns whether an expression names the block that it's written in."""
     block = whole_block(context, node)
     return block is not None and block.address == owner_address(context.placed)
 
 
-def self_reference_keys(context: Context) -> Iterator[str | None]:
+def self_reference_keys(context: NodeContext) -> Iterator[str | None]:
     """Yields the index of each reference in a node to its own block: `[0]` for `x[0].id`, and None for `x[*].id`."""
     for node, inner in context.attribute.nodes(Traversal):
         if not context.contains(inner):

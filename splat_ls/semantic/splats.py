@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.splat.render import equivalent_steps, one_line
 from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites, step_name
 from splat_ls.syntax.nodes import IndexStep, Step, Traversal
@@ -16,7 +16,7 @@ from splat_ls.value.value import Nullness, Value
 class Splat(Record, dict=True):
     """One splat in its context, whose node is the whole traversal."""
 
-    context: Context
+    context: NodeContext
     site: SplatSite
 
     @cached_property
@@ -84,14 +84,14 @@ class Splat(Record, dict=True):
         return Span(start, end).shifted(self.context.placed.start)
 
 
-def splats(context: Context) -> tuple[Splat, ...]:
+def splats(context: NodeContext) -> tuple[Splat, ...]:
     """Returns the splats of a traversal, none for any other node."""
     if not isinstance(context.node, Traversal):
         return ()
     return tuple(Splat(context, site) for site in splat_sites(context.node))
 
 
-def plain_splat(context: Context) -> Splat | None:
+def plain_splat(context: NodeContext) -> Splat | None:
     """Returns the splat whose result a node is: that of `x[*].id`, but not that of `x.*.id[0]`."""
     found = splats(context)
     if found and not found[0].site.rest:

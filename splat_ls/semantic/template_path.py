@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.semantic.references import exact_address
 from splat_ls.sources.template_file import TemplateFile
 from splat_ls.syntax.nodes import Interpolation, Literal, Template, literal_text
 
 
-def template_at(path: Context) -> TemplateFile | None:
+def template_at(path: NodeContext) -> TemplateFile | None:
     """Returns the template that a path leads to. None unless the path is written out, and the file may be read."""
     written = _written_path(path, seen=())
     return path.module.template(written) if written else None
 
 
-def _written_path(path: Context, seen: tuple[object, ...]) -> str | None:
+def _written_path(path: NodeContext, seen: tuple[object, ...]) -> str | None:
     """Returns a path from the module's folder: `./a.tftpl` for `"${path.module}/a.tftpl"`. Locals are followed.
 
     A module that's being checked counts as a root module, so `path.root` and `path.cwd` are its folder too.

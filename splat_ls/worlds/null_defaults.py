@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.shared_cause import SharedCause
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.references import canonical, resolved_path
 from splat_ls.syntax.nodes import Conditional, Expression, Traversal, Variable
 from splat_ls.value.value import Tristate
 
 
-def null_collection(site: FailureSite, attribute: AttributeContext) -> Context | None:
+def null_collection(site: FailureSite, attribute: AttributeContext) -> NodeContext | None:
     """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
     if not site.context.value().is_null:
         return None  # In `join(",", [var.name])`, only an element is null.
@@ -24,7 +24,7 @@ def null_collection(site: FailureSite, attribute: AttributeContext) -> Context |
     return None
 
 
-def _is_only_tested(reference: Context, operand: Context) -> bool:
+def _is_only_tested(reference: NodeContext, operand: NodeContext) -> bool:
     """Returns whether a reference's value doesn't become that of an operand around it, with the defaults."""
     if reference.in_plan.guard.reach is Tristate.NO:
         return True  # It's in the other branch.
@@ -36,7 +36,7 @@ def _is_only_tested(reference: Context, operand: Context) -> bool:
     return False
 
 
-def null_cause(context: Context, null: Expression) -> SharedCause | None:
+def null_cause(context: NodeContext, null: Expression) -> SharedCause | None:
     """Returns the variable, or the attribute of one, that a null expression in an attribute is."""
     root, *steps = resolved_path(context.module, null)
     names = [step for step in steps if isinstance(step, str)]

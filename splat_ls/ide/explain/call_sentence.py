@@ -8,7 +8,7 @@ from splat_ls.failures.phrases import as_code
 from splat_ls.ide.explain.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.explain.wording import elements, public_length
 from splat_ls.intent.switches import has_at_most_one
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import plain_splat, splats
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Call, For, Traversal, has_splat, walk
@@ -29,7 +29,7 @@ _RESULTS: Final = {
 """The sentences that don't depend on the arguments."""
 
 
-def is_in_pipeline(context: Context, call: Call) -> bool:
+def is_in_pipeline(context: NodeContext, call: Call) -> bool:
     """Returns whether a splat or `for` is among a call's arguments, at any depth, or goes over its result."""
     if any(isinstance(node, For) or has_splat(node) for node in walk(call)):
         return True
@@ -41,7 +41,7 @@ def is_in_pipeline(context: Context, call: Call) -> bool:
     return False
 
 
-def call_sentence(context: Context, call: Call) -> str:
+def call_sentence(context: NodeContext, call: Call) -> str:
     """Returns what a function gives if it doesn't fail. It's empty for functions whose type says enough."""
     arguments = [context.inside(argument).unwrapped for argument in call.arguments]
     if any(splat.role is Role.MAP for argument in arguments for splat in splats(argument)):
@@ -65,7 +65,7 @@ def call_sentence(context: Context, call: Call) -> str:
     return _RESULTS.get(call.name, "")
 
 
-def _one(list_: Context) -> str:
+def _one(list_: NodeContext) -> str:
     count = public_length(list_.value())
     if count == 0:
         return "Null: there are no elements"
@@ -76,7 +76,7 @@ def _one(list_: Context) -> str:
     return "The only element, or null. Fails if there are several"
 
 
-def _join(separator: Context, list_: Context) -> str:
+def _join(separator: NodeContext, list_: NodeContext) -> str:
     if public_length(list_.value()) == 1:
         return "The only element"
     if _has_at_most_one(list_):
@@ -85,7 +85,7 @@ def _join(separator: Context, list_: Context) -> str:
     return f"All elements in one string, with {between} between them"
 
 
-def _flatten(list_: Context) -> str:
+def _flatten(list_: NodeContext) -> str:
     element = list_.value().each
     if element.is_single or element.is_map:
         if list_.value().type.kind is Kind.SET:
@@ -94,7 +94,7 @@ def _flatten(list_: Context) -> str:
     return flattened_sentence(list_) or "One list with the elements of all inner lists"
 
 
-def _has_at_most_one(list_: Context) -> bool:
+def _has_at_most_one(list_: NodeContext) -> bool:
     """Returns whether a splat or `for` goes over a switch, or a splat over one value."""
     if isinstance(list_.node, For):
         return elements(list_, list_.node.source).is_switch

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.wording import each_element_of, elements, quoted_code, value_noun
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.optional_collections import is_empty_collection, optional_collection
 from splat_ls.syntax.nodes import Call, Conditional, For, Object, Tuple, Variable
 
 
-def element_origin(collection: Context) -> str | None:
+def element_origin(collection: NodeContext) -> str | None:
     """Says what a loop variable or `each.value` is: ``each element of `var.disks` ``. None if there's no telling."""
     origin = _origin(collection)
     match origin.node:
@@ -24,14 +24,14 @@ def element_origin(collection: Context) -> str | None:
     return each_element_of(origin) if quoted_code(origin) else None
 
 
-def nonempty_branch(context: Context) -> Context:
+def nonempty_branch(context: NodeContext) -> NodeContext:
     """Returns the `x` of `on ? x : []` or `off ? {} : x`, and any other node as it is."""
     if optional := optional_collection(context.module, context.node):
         return context.inside(optional.collection).unwrapped
     return context
 
 
-def only_element(collection: Context) -> Context | None:
+def only_element(collection: NodeContext) -> NodeContext | None:
     """Returns the `x` of `[x]`, `toset([x])` or `{ this = x }`."""
     match collection.node:
         case Tuple(items=(element,)):
@@ -43,12 +43,12 @@ def only_element(collection: Context) -> Context | None:
     return None
 
 
-def _an_element_of(collection: Context) -> str | None:
+def _an_element_of(collection: NodeContext) -> str | None:
     code = quoted_code(collection)
     return f"an {elements(collection, collection.expression).name} of {code}" if code else None
 
 
-def _origin(collection: Context) -> Context:
+def _origin(collection: NodeContext) -> NodeContext:
     """Returns the innermost expression that has all elements of a collection."""
     match collection.node:
         case Conditional() if (branch := nonempty_branch(collection)) is not collection:

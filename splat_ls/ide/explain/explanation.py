@@ -9,7 +9,7 @@ from splat_ls.ide.explain.mistake import Mistake, find_caveat, find_mistake
 from splat_ls.ide.explain.shape import Shape, is_untyped, shape_of, values_of
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase, splat_sentence
 from splat_ls.ide.explain.wording import quoted_code
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import from_for
 from splat_ls.splat.site import Role
@@ -42,7 +42,7 @@ class Explanation(Record):
         return self == Explanation()
 
 
-def explain(context: Context) -> Explanation:
+def explain(context: NodeContext) -> Explanation:
     """Returns the mistake or the meaning of a splat, a `for` or a function around one. Other nodes only get values."""
     explanation = meaning(context)
     if explanation is None:
@@ -58,7 +58,7 @@ def explain(context: Context) -> Explanation:
     return replace(explanation, shape=shape)
 
 
-def meaning(context: Context) -> Explanation | None:
+def meaning(context: NodeContext) -> Explanation | None:
     """Returns the sentence and the equivalent for a splat, a `for` or a function around one that doesn't fail."""
     match node := context.node:
         case Traversal() if found := splats(context):
@@ -76,7 +76,7 @@ def meaning(context: Context) -> Explanation | None:
     return None
 
 
-def equivalent_splat(context: Context, loop: For) -> str | None:
+def equivalent_splat(context: NodeContext, loop: For) -> str | None:
     """Returns the splat that does the same as a loop, None if there's none."""
     code = from_for(loop, context.source_text, context.scope)
     if code is None:
@@ -89,7 +89,7 @@ def equivalent_splat(context: Context, loop: For) -> str | None:
     return code
 
 
-def _assumptions(loop: Context, splat: str) -> list[str]:
+def _assumptions(loop: NodeContext, splat: str) -> list[str]:
     """Returns what the splat of a `for` assumes about sources without a type, such as "`var.jobs` is a list".
 
     A `for` takes both lists and maps, but `var.jobs[*].id` needs a list, and `values(var.jobs)[*].id` a map.

@@ -9,12 +9,12 @@ from splat_ls.ide.attribute_keys import Key, defining_keys
 from splat_ls.ide.explain.element_origin import nonempty_branch
 from splat_ls.ide.explain.wording import each_element_of, key_noun, quoted_code
 from splat_ls.ide.value_path import path_through
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import through_locals
 from splat_ls.syntax.nodes import Call, For, Template, Traversal, Variable
 
 
-def key_sentence(collection: Context) -> str | None:
+def key_sentence(collection: NodeContext) -> str | None:
     """Returns ``The key: `host.name`, for each element of `var.hosts` ``. None unless one loop builds all keys."""
     loop = _building_loop(collection)
     if loop is None:
@@ -32,7 +32,7 @@ def key_sentence(collection: Context) -> str | None:
     return f"{sentence}. It's built as {template}" if template else sentence
 
 
-def _building_loop(collection: Context, seen: frozenset[Hashable] = frozenset()) -> Context | None:
+def _building_loop(collection: NodeContext, seen: frozenset[Hashable] = frozenset()) -> NodeContext | None:
     """Returns the `for` that builds the keys, through locals, filters, conversions and nested loops."""
     collection = through_locals(nonempty_branch(through_locals(collection)))
     if collection.identity in seen:
@@ -52,7 +52,7 @@ def _building_loop(collection: Context, seen: frozenset[Hashable] = frozenset())
     return None
 
 
-def _innermost_loop(nested: Context) -> Context | None:
+def _innermost_loop(nested: NodeContext) -> NodeContext | None:
     """Returns the loop for single keys in `[for … : [for … : "key"]]` or `[for … : { for … }]`."""
     nested = nonempty_branch(nested)
     match nested.node:
@@ -65,7 +65,7 @@ def _innermost_loop(nested: Context) -> Context | None:
     return None
 
 
-def _template_of(key: Context) -> str | None:
+def _template_of(key: NodeContext) -> str | None:
     """Returns the `"${name}-${zone}"` that's behind `subnet.key`, if that's its only definition."""
     if not isinstance(key.node, Traversal):
         return None

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from splat_ls.evaluate.loops import body_scope, loop_members, member_scope
 from splat_ls.module.known_instances import InstanceKeys, member_key
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import Expression, For, TemplateFor, Tuple, reads_loop
 from splat_ls.text.record import Record
 from splat_ls.value.guard import has_truth
@@ -29,7 +29,7 @@ class LoopsRead(Record):
     """The node, and the sources and conditions of these loops."""
 
 
-def loops_read(context: Context) -> LoopsRead:
+def loops_read(context: NodeContext) -> LoopsRead:
     """Leaves out the loops that only repeat a value, like the outer one of `[for a in x : [for b in y : b]]`."""
     node = context.expression
     loops = []

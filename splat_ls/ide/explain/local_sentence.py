@@ -10,7 +10,7 @@ from splat_ls.ide.explain.explanation import meaning
 from splat_ls.ide.explain.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.ide.explain.mistake import find_mistake
 from splat_ls.ide.explain.wording import condition_clause, quoted_code
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.syntax.nodes import Call, For, Traversal
 from splat_ls.value.type import Kind
@@ -21,7 +21,7 @@ _MAX_DEFINITION: Final = 120
 """Longer code would push the type out of sight."""
 
 
-def local_sentence(definition: Context) -> str:
+def local_sentence(definition: NodeContext) -> str:
     """Describes the loop or splat that builds a local. It's empty if there's none, or if it fails."""
     if _calls_sensitive(definition):
         return ""
@@ -29,19 +29,19 @@ def local_sentence(definition: Context) -> str:
     return "" if not sentence or find_mistake(definition) else sentence
 
 
-def definition_code(definition: Context) -> str | None:
+def definition_code(definition: NodeContext) -> str | None:
     """Returns a local's code, None if it's long or may spell out a secret."""
     if _calls_sensitive(definition) or "<<" in definition.text:  # A heredoc needs its lines.
         return None
     return definition.one_line_of() if quoted_code(definition, max_length=_MAX_DEFINITION) else None
 
 
-def _calls_sensitive(definition: Context) -> bool:
+def _calls_sensitive(definition: NodeContext) -> bool:
     """Returns whether quoting a part of a local might reveal `sensitive("…")`."""
     return any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call))
 
 
-def _contents(context: Context) -> str:
+def _contents(context: NodeContext) -> str:
     if optional := optional_collection(context.module, context.node):
         sentence = _contents(context.inside(optional.collection).unwrapped)
         clause = condition_clause(context.inside(optional.condition).unwrapped, holds=not optional.truth)

@@ -19,7 +19,7 @@ from splat_ls.ide.explain.wording import (
     quoted_code,
     value_noun,
 )
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.loop_variables import element_noun
 from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, reads_loop, unwrap
@@ -37,15 +37,15 @@ _FILTERED: Final = ", unless it's filtered out"
 class _Loop(Record, dict=True):
     """A `for`, with the phrases for its parts."""
 
-    context: Context
+    context: NodeContext
     node: For
 
     @property
-    def source(self) -> Context:
+    def source(self) -> NodeContext:
         return self.context.inside(self.node.source).unwrapped
 
     @property
-    def body(self) -> Context:
+    def body(self) -> NodeContext:
         return self.context.inside(self.node.body).unwrapped
 
     @cached_property
@@ -103,7 +103,7 @@ class _Loop(Record, dict=True):
         return short_code(self.context.one_line_of(unwrap(node)))
 
 
-def loop_sentence(context: Context, node: For) -> str:
+def loop_sentence(context: NodeContext, node: For) -> str:
     """Returns what a `for` gives if it doesn't fail."""
     loop = _Loop(context, node)
     found = elements(context, node.source)
@@ -116,7 +116,7 @@ def loop_sentence(context: Context, node: For) -> str:
     return _map_sentence(loop, node.key)
 
 
-def flattened_sentence(argument: Context) -> str | None:
+def flattened_sentence(argument: NodeContext) -> str | None:
     """Describes `flatten` of nested loops: "One object for each subnet of each network"."""
     loops = _nested_loops(argument, through="flatten")
     if len(loops) < 2 or loops[-1].node.braces:
@@ -130,7 +130,7 @@ def flattened_sentence(argument: Context) -> str | None:
     return f"One {value_noun(innermost.body)} for {_each(loops)}{_filter(loops)}"
 
 
-def merged_sentence(argument: Context) -> str | None:
+def merged_sentence(argument: NodeContext) -> str | None:
     """Describes `merge([for … : { for … }]...)`."""
     loops = _nested_loops(argument, through="flatten")
     if len(loops) < 2 or not loops[-1].node.braces or loops[-1].node.grouping:
@@ -138,7 +138,7 @@ def merged_sentence(argument: Context) -> str | None:
     return f"One map with an entry for {_each(loops)}{_filter(loops)}"
 
 
-def entries_phrase(context: Context, node: For) -> str:
+def entries_phrase(context: NodeContext, node: For) -> str:
     """Says what a loop has a result for: ``each host, keyed by its `name`, if `host.public` ``."""
     loop = _Loop(context, node)
     phrase = loop.each + _keyed_by(loop)
@@ -288,7 +288,7 @@ def _has_empty_branch(loops: Sequence[_Loop]) -> bool:
     return any(isinstance(loop.body.node, Conditional) for loop in loops[:-1])
 
 
-def _nested_loops(context: Context, through: str | None = None) -> list[_Loop]:
+def _nested_loops(context: NodeContext, through: str | None = None) -> list[_Loop]:
     """Returns the loop that a node is, and those that are its body in turn, down to the first one that makes a map.
 
     It looks into `on ? [for …] : []`, and into calls of the function `through`.

@@ -20,7 +20,7 @@ from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.validation.validate_fix import Depth
 from splat_ls.rules import RULES
 from splat_ls.rules.unknown_name import unknown_names
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.references import block_reference
 from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.loop_variables import free_names
@@ -49,12 +49,12 @@ class Mistake(Record):
     """The warning or error that reports it."""
 
 
-def find_mistake(context: Context) -> Mistake | None:
+def find_mistake(context: NodeContext) -> Mistake | None:
     """Returns the first mistake in a node, in the first environment or in one where it fails."""
     if mistake := _undeclared_name(context):
         return mistake
     environments = context.module.environments
-    failing: list[Context] = []
+    failing: list[NodeContext] = []
     if len(environments) > 1 and isinstance(context.node, Expression):
         failing = Plans(context).failing
     is_only_in_some = 0 < len(failing) < len(environments)
@@ -64,7 +64,7 @@ def find_mistake(context: Context) -> Mistake | None:
     return None
 
 
-def find_for_each_mistake(for_each: Context) -> Mistake | None:
+def find_for_each_mistake(for_each: NodeContext) -> Mistake | None:
     """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
     for_each = first_environment(for_each)
     for finding in _findings(for_each):
@@ -73,7 +73,7 @@ def find_for_each_mistake(for_each: Context) -> Mistake | None:
     return None
 
 
-def find_caveat(context: Context) -> str | None:
+def find_caveat(context: NodeContext) -> str | None:
     """Returns the sentence that says with which inputs a splat or `x[0]` fails."""
     for splat in splats(first_environment(context)):
         if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
@@ -85,7 +85,7 @@ def find_caveat(context: Context) -> str | None:
     return None
 
 
-def failures_in(context: Context) -> list[FailureSite]:
+def failures_in(context: NodeContext) -> list[FailureSite]:
     """Returns the failures of a node and its parts, but not those of its use."""
     node = context.node
     failures = context.attribute.inference.failures
@@ -98,7 +98,7 @@ def failures_in(context: Context) -> list[FailureSite]:
     ]
 
 
-def _undeclared_name(context: Context) -> Mistake | None:
+def _undeclared_name(context: NodeContext) -> Mistake | None:
     """Returns the first undeclared name in a node. The repair is the whole node, with its names corrected."""
     inside = [name for name in unknown_names(context.placed, context.module) if context.span().contains(name.span)]
     if not inside:
@@ -109,7 +109,7 @@ def _undeclared_name(context: Context) -> Mistake | None:
     return Mistake(f"Fails: {as_clause(inside[0].message)}", repair=repair)
 
 
-def _first_mistake(context: Context, *, has_advice: bool) -> Mistake | None:
+def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
     """Returns the first mistake in one environment. Advice for that one may break another."""
     from_finding = partial(_from_finding, has_advice=has_advice)
     sites = failures_in(context)
@@ -135,7 +135,7 @@ def _first_mistake(context: Context, *, has_advice: bool) -> Mistake | None:
     return None
 
 
-def _findings(context: Context) -> Sequence[Finding]:
+def _findings(context: NodeContext) -> Sequence[Finding]:
     """Returns the findings that touch a node. Code still fails if its rule is off, so settings don't count."""
     findings = advised_findings(context.attribute, RULES, Settings())
     if not context.consumer:
@@ -151,7 +151,7 @@ def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
     return same_finding(finding, among=repaired)
 
 
-def _makes_fail(site: FailureSite, context: Context) -> bool:
+def _makes_fail(site: FailureSite, context: NodeContext) -> bool:
     """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
     if isinstance(context.node, Expression) and context.value().error:
         return True
@@ -160,7 +160,7 @@ def _makes_fail(site: FailureSite, context: Context) -> bool:
     return not any(isinstance(parent, Conditional) or parent is failing.enclosing_try for parent in between)
 
 
-def _from_finding(subject: Context, finding: Finding, *, fails: bool, has_advice: bool = True) -> Mistake:
+def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_advice: bool = True) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
     finding = _with_repair(subject.attribute, finding)
     sentence = str(replace(finding.parts, files=tuple(map(code_span, finding.parts.files))))  # A name isn't Markdown.
@@ -188,7 +188,7 @@ def _map_sentence(splat: Splat, *, fails: bool) -> str:
     return f"{sentence}, not a list" if splat.site.each_steps else WHOLE_MAP
 
 
-def _as_for(subject: Context, code: str) -> str:
+def _as_for(subject: NodeContext, code: str) -> str:
     """Returns the replacement of a fix, as a `for` if it's one splat in place of another."""
     if not splats(subject):
         return code

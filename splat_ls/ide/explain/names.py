@@ -12,7 +12,7 @@ from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block
 from splat_ls.ide.explain.shape import is_computed, shape_of, values_of
 from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
 from splat_ls.module.resolve import repetition_of
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import binding_iteration, local_value
 from splat_ls.sources.declaration import Repetition
 from splat_ls.splat.render import equivalent_steps
@@ -21,7 +21,7 @@ from splat_ls.syntax.nodes import Traversal, Variable, has_splat
 from splat_ls.value.type import Kind
 
 
-def explain_expression(context: Context) -> Explanation | None:
+def explain_expression(context: NodeContext) -> Explanation | None:
     """Explains any expression, also the use of a name."""
     match context.node:
         case Variable(name=name):
@@ -50,7 +50,7 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
     return Explanation(shape=values_of(root))
 
 
-def _explain_loop_variable(context: Context, name: str) -> Explanation | None:
+def _explain_loop_variable(context: NodeContext, name: str) -> Explanation | None:
     """Explains the use of a name, None unless it's a variable of a `for`."""
     loop = binding_iteration(context)
     if loop is None or loop.is_block:
@@ -61,7 +61,7 @@ def _explain_loop_variable(context: Context, name: str) -> Explanation | None:
     return _explain_element(context, source, path="")
 
 
-def _explain_reference(context: Context, reference: Traversal) -> Explanation | None:
+def _explain_reference(context: NodeContext, reference: Traversal) -> Explanation | None:
     """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. Other references only get values."""
     if context.value().error:
         return None
@@ -74,7 +74,7 @@ def _explain_reference(context: Context, reference: Traversal) -> Explanation | 
     return _explain_element(context, iteration.source.unwrapped, path=path)
 
 
-def _explain_iterator(context: Context, reference: Traversal, for_each: Context) -> Explanation:
+def _explain_iterator(context: NodeContext, reference: Traversal, for_each: NodeContext) -> Explanation:
     """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block."""
     is_key = step_name(reference.steps[0]) == "key"
     is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
@@ -90,7 +90,7 @@ def _explain_iterator(context: Context, reference: Traversal, for_each: Context)
     return _explain_key(context, for_each, noun="key" if is_instance else key_noun(for_each.value()))
 
 
-def _explain_key(context: Context, collection: Context, noun: str) -> Explanation:
+def _explain_key(context: NodeContext, collection: NodeContext, noun: str) -> Explanation:
     shape = shape_of(context)
     if collection.value().is_map and (sentence := key_sentence(collection)):
         return Explanation(sentence, shape=shape)
@@ -100,7 +100,7 @@ def _explain_key(context: Context, collection: Context, noun: str) -> Explanatio
     return Explanation(f"The {noun} of {each_element_of(collection)}", shape=shape)
 
 
-def _explain_element(context: Context, collection: Context, path: str) -> Explanation:
+def _explain_element(context: NodeContext, collection: NodeContext, path: str) -> Explanation:
     """Explains an element of a collection, or the part of it that the steps in `path` lead to."""
     shape = shape_of(context)
     origin = element_origin(collection)
@@ -110,7 +110,7 @@ def _explain_element(context: Context, collection: Context, path: str) -> Explan
     return Explanation(capitalized(sentence), shape=shape)
 
 
-def _explain_local_reference(context: Context, reference: Traversal) -> Explanation:
+def _explain_local_reference(context: NodeContext, reference: Traversal) -> Explanation:
     definition = local_value(context)
     if definition is None or not is_computed(definition.node):
         return Explanation(find_caveat(context) or "", shape=values_of(context))

@@ -11,7 +11,7 @@ from splat_ls.ide.explain.shape import Shape, counted, is_untyped, shape_of
 from splat_ls.ide.explain.value_table import Words
 from splat_ls.ide.explain.wording import capitalized, condition_clause, each_element_of, public_length
 from splat_ls.module.instances import ANY_OBJECT, repeated
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.sources.declaration import Repetition
 from splat_ls.syntax.nodes import Conditional, For, TemplateFor, Traversal, unwrap
 from splat_ls.text.markup import code_span
@@ -20,14 +20,14 @@ from splat_ls.value.shown import Detail, may_show, value_outline
 from splat_ls.value.value import Value, string_value, tuple_value
 
 
-def explain_count(count: Context) -> Explanation:
+def explain_count(count: NodeContext) -> Explanation:
     """Returns the number of instances for any caller, or else that in each plan."""
     if number := _number_of_instances(count.value()):
         return Explanation(capitalized(number.text))
     return Explanation(shape=Shape(planned=Plans(count).without_placeholders().show(_number_of_instances)))
 
 
-def explain_for_each(for_each: Context) -> Explanation:
+def explain_for_each(for_each: NodeContext) -> Explanation:
     """Returns the keys of a block's instances, or else what it has an instance for."""
     if mistake := find_for_each_mistake(for_each):
         return Explanation.of_mistake(mistake)
@@ -36,13 +36,13 @@ def explain_for_each(for_each: Context) -> Explanation:
     return _explain_repeated("instance", for_each)
 
 
-def explain_dynamic_block(for_each: Context) -> Explanation:
+def explain_dynamic_block(for_each: NodeContext) -> Explanation:
     """Returns what a `dynamic` block is repeated for."""
     name = code_span("".join(for_each.placed.blocks[-1].labels))
     return _explain_repeated(f"{name} block", for_each)
 
 
-def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
+def explain_template_loop(context: NodeContext, loop: TemplateFor) -> Explanation:
     """Returns what a `%{ for }` repeats its text for, and how often."""
     source = context.inside(loop.source).unwrapped
     if mistake := find_mistake(context):
@@ -54,7 +54,7 @@ def explain_template_loop(context: Context, loop: TemplateFor) -> Explanation:
     return Explanation(sentence, shape=Shape(planned=planned))
 
 
-def instance_keys(for_each: Context) -> Shape | None:
+def instance_keys(for_each: NodeContext) -> Shape | None:
     """Returns the keys for any caller, or else those in each plan. None if there are none to list."""
     if _keys(for_each.value()):
         return Shape(value=keys_outline(for_each.value()))
@@ -72,7 +72,7 @@ def _keys(for_each: Value) -> tuple[str, ...] | None:
     return repeated(Repetition.FOR_EACH, ANY_OBJECT, for_each).names
 
 
-def _explain_repeated(noun: str, for_each: Context) -> Explanation:
+def _explain_repeated(noun: str, for_each: NodeContext) -> Explanation:
     """Says what there's an instance or a block for, if the keys aren't known."""
     if public_length(for_each.value()) == 0:
         return Explanation(f"No {noun}s: `for_each` is empty")
@@ -83,7 +83,7 @@ def _explain_repeated(noun: str, for_each: Context) -> Explanation:
     return Explanation(_how_many(noun, for_each), shape=shape)
 
 
-def _how_many(noun: str, for_each: Context) -> str:
+def _how_many(noun: str, for_each: NodeContext) -> str:
     """Returns a sentence like ``One instance for each host, or none if `var.create` is false``."""
     sentence = f"One {noun}"
     collection = nonempty_branch(for_each)

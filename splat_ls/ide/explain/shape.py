@@ -9,7 +9,7 @@ from splat_ls.functions.signatures import Trait, has_trait
 from splat_ls.ide.explain.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
 from splat_ls.ide.explain.value_table import Cell, Words
 from splat_ls.intent.typos import attribute_names
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.definitions import local_value, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
 from splat_ls.semantic.references import exact_address, whole_block
@@ -48,7 +48,7 @@ class Shape(Record):
     """Whether the type is that of a written value, because the declared one says nothing."""
 
 
-def shape_of(context: Context) -> Shape:
+def shape_of(context: NodeContext) -> Shape:
     """Returns the type of a node, and its values in plans if they say more than its value for any caller."""
     type_: Outline | None = type_of(context)
     if type_ == "any":
@@ -68,7 +68,7 @@ def shape_of(context: Context) -> Shape:
     return shape
 
 
-def values_of(context: Context) -> Shape:
+def values_of(context: NodeContext) -> Shape:
     """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
     if not is_worth_evaluating(context):
         return Shape()
@@ -78,7 +78,7 @@ def values_of(context: Context) -> Shape:
     return Shape(value=shape.value, planned=shape.planned)
 
 
-def is_worth_evaluating(context: Context) -> bool:
+def is_worth_evaluating(context: NodeContext) -> bool:
     """Returns whether a node has a value that can say more than its code."""
     node = context.node
     if context.placed.blocks[-1].type == "variable":
@@ -96,7 +96,7 @@ def is_computed(node: Node) -> bool:
     return any(isinstance(part, Traversal | Call | For | TemplateFor | Conditional | Binary) for part in walk(node))
 
 
-def type_of(context: Context) -> Outline:
+def type_of(context: NodeContext) -> Outline:
     """Returns the type of a node."""
     value = context.value()
     if _builds_map(context):
@@ -111,7 +111,7 @@ def type_of(context: Context) -> Outline:
     return type_outline(value)
 
 
-def written_type(context: Context) -> Outline | None:
+def written_type(context: NodeContext) -> Outline | None:
     """Returns the type that defaults or tfvars give a node whose own type says nothing. It has no key from tfvars."""
     if not is_untyped(context.value()):
         return None
@@ -122,15 +122,15 @@ def written_type(context: Context) -> Outline | None:
     return None if is_untyped(written.value()) else type_of(written)
 
 
-def without_tfvars(context: Context) -> Context:
+def without_tfvars(context: NodeContext) -> NodeContext:
     """Returns a node with the module's defaults, in which only the type is known of the variables that tfvars set."""
     module = context.module
     variables = module.variables_read(context.placed)
     in_tfvars = {variable for variable in variables if module.declaration(tfvars_address(variable))}
-    return Context(AttributeContext(module.with_unknown(in_tfvars), context.placed), context.node, context.parents)
+    return NodeContext(AttributeContext(module.with_unknown(in_tfvars), context.placed), context.node, context.parents)
 
 
-def telling_value(context: Context) -> Outline | None:
+def telling_value(context: NodeContext) -> Outline | None:
     """Returns the value of a node for any caller, if it says more than its type."""
     return _telling_outline(context, common_value(context))
 
@@ -160,7 +160,7 @@ def _as_written(plans: Plans) -> Planned | None:
     return replace(table, label=label, is_written=True)
 
 
-def _splatted_argument(context: Context) -> Context | None:
+def _splatted_argument(context: NodeContext) -> NodeContext | None:
     """Returns the value of `name` in the block `a.b`, for `a.b[*].name` or `values(a.b)[*].name`."""
     splat = plain_splat(context)
     if splat is None or splat.role is Role.MAP or len(splat.site.each_steps) != 1:
@@ -177,12 +177,12 @@ def _splatted_argument(context: Context) -> Context | None:
     return AttributeContext(context.module, PlacedAttribute(attribute, start=0, blocks=(resource.block,))).root
 
 
-def _telling_outline(context: Context, value: Value) -> Outline | None:
+def _telling_outline(context: NodeContext, value: Value) -> Outline | None:
     """Returns one of a node's values if it says more than the type, which `[(string), (string)]` doesn't."""
     return value_outline(value) if _builds_map(context) or _has_known_part(value) else None
 
 
-def _planned_cell(context: Context, value: Value) -> Cell | None:
+def _planned_cell(context: NodeContext, value: Value) -> Cell | None:
     """Returns a node's value in a plan, or else its length if only the plan knows that."""
     if outline := _telling_outline(context, value):
         return outline
@@ -200,7 +200,7 @@ def is_untyped(value: Value) -> bool:
     return not value.type.kinds - {Kind.UNTYPED}
 
 
-def _builds_map(context: Context) -> bool:
+def _builds_map(context: NodeContext) -> bool:
     """Returns whether a node computes its keys. Its result is an object to the engine, but a map to people."""
     match context.node:
         case For(braces=True) | Call(name="zipmap"):

@@ -8,7 +8,7 @@ from typing import Final
 from splat_ls.failures.phrases import as_code
 from splat_ls.ide.explain.shape import type_of
 from splat_ls.intent.switches import is_switch
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import whole_block
 from splat_ls.splat.from_for import COUNTERS
 from splat_ls.syntax.nodes import AttributeStep, Binary, Call, Expression, Keyword, Traversal, Variable, unwrap
@@ -37,7 +37,7 @@ class Elements(Record):
         return f"each of the {self.count} {self.name}s"
 
 
-def elements(context: Context, source: Expression) -> Elements:
+def elements(context: NodeContext, source: Expression) -> Elements:
     """Returns the elements of what a splat or a loop in `context` goes over."""
     match unwrap(source):
         case Call(name="values", arguments=(map_,)):
@@ -56,14 +56,14 @@ def public_length(value: Value) -> int | None:
     return value.length if value.is_complete and may_show(value, Detail.KEYS) else None
 
 
-def each_element_of(source: Context) -> str:
+def each_element_of(source: NodeContext) -> str:
     """Returns ``each element of `var.zones` ``, or just `each element` if the source can't be quoted."""
     each = f"each {elements(source, source.expression).name}"
     code = quoted_code(source)
     return f"{each} of {code}" if code else each
 
 
-def quoted_code(context: Context, max_length: int = _MAX_QUOTED) -> str | None:
+def quoted_code(context: NodeContext, max_length: int = _MAX_QUOTED) -> str | None:
     """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
     code = context.one_line_of()
     match context.node:
@@ -74,7 +74,7 @@ def quoted_code(context: Context, max_length: int = _MAX_QUOTED) -> str | None:
     return code_span(code)
 
 
-def condition_clause(condition: Context, *, holds: bool) -> str:
+def condition_clause(condition: NodeContext, *, holds: bool) -> str:
     """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
     match condition.node:
         case Binary(operator="!=", left=left, right=Keyword(name="null")) if not holds:
@@ -95,7 +95,7 @@ def key_noun(source: Value, name: str | None = None) -> str:
     return "key"
 
 
-def value_noun(context: Context) -> str:
+def value_noun(context: NodeContext) -> str:
     """Returns the noun for the type of a node: `string`, `list`, `object`, or just `value`."""
     value = context.value()
     if value.resource_type or value.is_closed:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from splat_ls.failures.failure_site import failure_sites, failures_at
 from splat_ls.lint.validation.trial import changes_shape
 from splat_ls.module.expected_type import expectation
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import iterations
 from splat_ls.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.semantic.references import block_reference
@@ -28,7 +28,7 @@ from splat_ls.text.plurals import is_plural
 from splat_ls.value.type import MAPS, SEQUENCES
 
 
-def has_other_reading(before: Context, after: Context) -> bool:
+def has_other_reading(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether the replaced node could mean something else than its replacement."""
     return (
         _passes_list_for_one_value(before, after)
@@ -40,14 +40,14 @@ def has_other_reading(before: Context, after: Context) -> bool:
     )
 
 
-def guesses_shape(before: Context, after: Context) -> bool:
+def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix takes all elements for `x.id`, though no use asks for them. It may lack a key instead."""
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
     return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 
-def _passes_list_for_one_value(before: Context, after: Context) -> bool:
+def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix for `map[*].id` gives all IDs to code that has no type, but seems to take one."""
     splat = plain_splat(before)
     new = after.value()
@@ -64,7 +64,7 @@ def _passes_list_for_one_value(before: Context, after: Context) -> bool:
     return False
 
 
-def _may_read_key(before: Context, after: Context) -> bool:
+def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether `merge(local.defaults, var.untyped)[*].port` may work, because a caller passes the key `port`."""
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
@@ -74,12 +74,12 @@ def _may_read_key(before: Context, after: Context) -> bool:
     return False
 
 
-def _is_one_of_results(use: Context) -> bool:
+def _is_one_of_results(use: NodeContext) -> bool:
     """Returns whether a conditional or `try` passes a value on as it is."""
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
 
-def _may_lack_key(before: Context, after: Context) -> bool:
+def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix takes all instances of a `for_each` block, where one of them would fit as well."""
     bracketed = None
     if isinstance(before.node, Tuple) and len(before.node.items) == 1:
@@ -100,7 +100,7 @@ def _may_lack_key(before: Context, after: Context) -> bool:
     return isinstance(reference.key, AttributeStep) and before.consumer is not None  # `{ name = x.name }`
 
 
-def _needs_all_instances(use: Context) -> bool:
+def _needs_all_instances(use: NodeContext) -> bool:
     """Returns whether the use of a block's attribute takes a list, which suggests that no single instance is meant."""
     if use.consuming_loop:
         return True
@@ -112,7 +112,7 @@ def _needs_all_instances(use: Context) -> bool:
     return takes_list and use.value().each.is_primitive  # `subnet_ids = x.id`
 
 
-def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
+def _takes_key_of_outer_loop(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix writes `x[zone]` in `for zone, … : [for child in … : x.id]`, where `child` may be meant."""
     reference = block_reference(after)
     if reference is None:
@@ -121,13 +121,13 @@ def _takes_key_of_outer_loop(before: Context, after: Context) -> bool:
     return any(mentions(reference.key, name) and not mentions(before.node, name) for name in names)
 
 
-def _indexes_unknown_type(after: Context) -> bool:
+def _indexes_unknown_type(after: NodeContext) -> bool:
     """Returns whether a fix has `values(x)[*].id["a"]` in it, which only passes because the type of `id` is unknown."""
     inside = [splat for splat in evaluated_splats(after.attribute) if after.contains(splat.context)]
     return any(splat.ends_in_untyped_index for splat in inside)
 
 
-def _passes_unknown_as_list(before: Context, after: Context) -> bool:
+def _passes_unknown_as_list(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix turns `join(",", x.name)` into `x[0].name`, though nothing says that `name` is a list."""
     reference = block_reference(before)
     if reference is None or not isinstance(reference.key, AttributeStep) or after.value().type.kinds:
@@ -136,7 +136,7 @@ def _passes_unknown_as_list(before: Context, after: Context) -> bool:
     return parameter is not None and bool(parameter.type.kinds & SEQUENCES)
 
 
-def _takes_collection(use: Context) -> bool:
+def _takes_collection(use: NodeContext) -> bool:
     match use.consumer:
         case For() | TemplateFor():
             return use.consuming_loop is not None

@@ -9,7 +9,7 @@ from splat_ls.intent.key_order import has_sorted_keys, is_used_by_position
 from splat_ls.intent.switches import is_on, is_switch
 from splat_ls.lint.validation.trial import changes_shape, flattens
 from splat_ls.module.resolve import REPEATED_BLOCKS
-from splat_ls.semantic.context import Context
+from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.readers import (
     final_uses,
     is_kept_by_consumer,
@@ -33,7 +33,7 @@ from splat_ls.value.failure import FailureKind
 from splat_ls.value.value import Tristate, Value
 
 
-def has_side_effects(before: Context, after: Context) -> bool:
+def has_side_effects(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix changes a value that other code relies on."""
     return (
         _conflicts_with_fallback(before, after)
@@ -44,7 +44,7 @@ def has_side_effects(before: Context, after: Context) -> bool:
     )
 
 
-def may_hide_missing_instance(before: Context, after: Context) -> bool:
+def may_hide_missing_instance(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix for `x.id` would give a resource null or `[]` once a caller switches `x` off.
 
     `x[0].id` would stop the plan instead. If `x` is off by default, `_passes_nothing_to_resource` decides.
@@ -56,11 +56,11 @@ def may_hide_missing_instance(before: Context, after: Context) -> bool:
     return adds_splat and _reaches_resource(after)
 
 
-def _contains_splat(context: Context) -> bool:
+def _contains_splat(context: NodeContext) -> bool:
     return any(context.contains(splat.context) for splat in evaluated_splats(context.attribute))
 
 
-def _conflicts_with_fallback(before: Context, after: Context) -> bool:
+def _conflicts_with_fallback(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix gives `try(…, "none")` or a conditional another shape, or skips the fallback."""
     fallbacks = _fallbacks(before)
     if isinstance(after.node, Call) and after.node.name == "one" and before.enclosing_try:
@@ -74,7 +74,7 @@ def _conflicts_with_fallback(before: Context, after: Context) -> bool:
     return any(fallback.is_primitive for fallback in fallbacks)
 
 
-def _fallbacks(context: Context) -> list[Value]:
+def _fallbacks(context: NodeContext) -> list[Value]:
     """Returns the other arguments of `try`, or the other result of a conditional, except for nulls."""
     node = context.outer.node
     match context.consumer:
@@ -89,7 +89,7 @@ def _fallbacks(context: Context) -> list[Value]:
     return own or _fallbacks(context.outer.parent)  # `a ? "none" : (b ? x.id : null)`
 
 
-def _has_unchecked_reader(context: Context) -> bool:
+def _has_unchecked_reader(context: NodeContext) -> bool:
     """Returns whether a value reaches code that relies on its shape, but that validation can't see."""
     uses = list(final_uses(context))
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
@@ -104,7 +104,7 @@ def _has_unchecked_reader(context: Context) -> bool:
     return any(not failures_at(output) for output in outputs)
 
 
-def _passes_nothing_to_resource(before: Context, after: Context) -> bool:
+def _passes_nothing_to_resource(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a resource gets null or an empty value with the defaults, where the plan used to fail.
 
     That can mean anything: a firewall rule without targets applies to all hosts.
@@ -117,12 +117,12 @@ def _passes_nothing_to_resource(before: Context, after: Context) -> bool:
     return _reaches_resource(new)
 
 
-def _is_nothing(context: Context) -> bool:
+def _is_nothing(context: NodeContext) -> bool:
     value = context.value()
     return value.data in (None, "") or value.length == 0
 
 
-def _switch_read_by(context: Context) -> Declaration | None:
+def _switch_read_by(context: NodeContext) -> Declaration | None:
     """Returns the block of `x.id` or `[x.id]` if it has one instance or none."""
     if isinstance(context.node, Tuple) and len(context.node.items) == 1 and not _contains_splat(context):
         context = context.inside(context.node.items[0]).unwrapped
@@ -130,7 +130,7 @@ def _switch_read_by(context: Context) -> Declaration | None:
     return reference.block if reference and is_switch(context.module, reference.block) else None
 
 
-def _fails_for_nothing(context: Context) -> bool:
+def _fails_for_nothing(context: NodeContext) -> bool:
     """Returns whether the defaults make a node or its consumer fail for a null, an empty list or a missing instance."""
     for site in failure_sites(context.attribute.in_plan):
         is_related = context.contains(site.context) or site.context.contains(context)
@@ -139,7 +139,7 @@ def _fails_for_nothing(context: Context) -> bool:
     return False
 
 
-def _reaches_resource(context: Context) -> bool:
+def _reaches_resource(context: NodeContext) -> bool:
     """Returns whether a null or empty value ends up in an argument of a resource, also in a called module."""
     for use in final_uses(context, passes_on=_passes_nothing_on):
         is_argument = use.consumer is None and use.placed.blocks[0].type in REPEATED_BLOCKS
@@ -155,7 +155,7 @@ def _reaches_resource(context: Context) -> bool:
     return False
 
 
-def _passes_nothing_on(use: Context) -> bool:
+def _passes_nothing_on(use: NodeContext) -> bool:
     """Returns whether a null or empty value goes into its consumer's result, instead of being replaced."""
     if isinstance(use.consumer, Conditional) and use.guard.reach is Tristate.NO:
         return False  # `var.id != null ? var.id : "default"`
@@ -168,7 +168,7 @@ def _passes_nothing_on(use: Context) -> bool:
     return isinstance(use.consumer, Expression) and _is_nothing(use.parent)  # `toset(…)`, `join(",", …)`
 
 
-def _reorders(before: Context, after: Context) -> bool:
+def _reorders(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix sorts a block's instances by key, where code relies on their positions."""
     if isinstance(after.node, For) and after.node.braces:
         return False  # `{ for k, o in x : k => o.id }` has no order.
@@ -182,7 +182,7 @@ def _reorders(before: Context, after: Context) -> bool:
     return False
 
 
-def _changes_length_or_positions(before: Context, after: Context) -> bool:
+def _changes_length_or_positions(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix flattens a local whose readers count its elements, or pick one."""
     if not flattens(before, after):
         return False

@@ -9,7 +9,7 @@ from typing import Final
 from splat_ls.failures.causes import ANY_VALUE
 from splat_ls.fixes.fix import Fix
 from splat_ls.functions.signatures import Trait, has_trait
-from splat_ls.semantic.context import AttributeContext, Context
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.splats import splats
 from splat_ls.syntax.nodes import Call, Expression, For, Literal, Object, Template, Traversal, Tuple, children
 from splat_ls.text.record import Record
@@ -20,15 +20,15 @@ _MAX_ITEMS: Final = 20
 
 
 class Trial(Record):
-    before: Context
+    before: NodeContext
     """The innermost expression around the mistake and the edits."""
-    after: Context
+    after: NodeContext
     """The same expression with the fix."""
     masked: AttributeContext
     """The attribute with an unknown value in that place. Its problems are those that even a perfect fix leaves."""
 
 
-def try_fix(subject: Context, fix: Fix) -> Trial | None:
+def try_fix(subject: NodeContext, fix: Fix) -> Trial | None:
     """Applies the edits that a fix makes in a node's attribute. Returns None if the result doesn't parse."""
     attribute = subject.attribute
     edits = [edit for edit in fix.edits if attribute.placed.text_span.touches(edit.span)]
@@ -46,7 +46,7 @@ def try_fix(subject: Context, fix: Fix) -> Trial | None:
     return Trial(before.unwrapped, after, masked)
 
 
-def changes_shape(before: Context, after: Context) -> bool:
+def changes_shape(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix writes a collection where the author may have expected something else."""
     new = after.value()
     if not new.is_collection:
@@ -67,7 +67,7 @@ def changes_shape(before: Context, after: Context) -> bool:
     return not isinstance(after.node, Traversal) or len(splats(after)) > len(old_splats)
 
 
-def flattens(before: Context, after: Context) -> bool:
+def flattens(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix puts a list into `flatten` or `one`, or expands it."""
     match after.node:
         case Call(name="flatten" | "one") | Call(expand=True):
@@ -75,7 +75,7 @@ def flattens(before: Context, after: Context) -> bool:
     return False
 
 
-def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:
+def _enclosing(context: NodeContext, edits: Sequence[TextEdit]) -> NodeContext:
     """Returns the innermost expression that contains a node and some edits."""
     while context.parents:
         if isinstance(context.node, Expression) and all(context.span().contains(edit.span) for edit in edits):
@@ -84,7 +84,7 @@ def _enclosing(context: Context, edits: Sequence[TextEdit]) -> Context:
     return context
 
 
-def _omit_other_items(context: Context) -> Iterator[TextEdit]:
+def _omit_other_items(context: NodeContext) -> Iterator[TextEdit]:
     """Yields the edits that reduce the long tuples, objects, templates and calls around a node to the item with it."""
     for parent, child in pairwise((*context.parents, context.node)):
         items = children(parent)
