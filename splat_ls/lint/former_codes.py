@@ -11,7 +11,7 @@ from typing import Final
 
 from splat_ls.failures.absence import missing_instance
 from splat_ls.failures.failure_site import FailureSite, SiteKind
-from splat_ls.lint.reported import Reported
+from splat_ls.lint.reported import ReportedViolation
 from splat_ls.lint.rule import Violation
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import NodeContext
@@ -40,7 +40,7 @@ _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "ma
 """The functions whose argument used to get `type-mismatch` if it's a single object."""
 
 
-def former_codes(reported: Reported) -> Iterator[str]:
+def former_codes(reported: ReportedViolation) -> Iterator[str]:
     """Yields the other codes that a violation of a rule has had."""
     if reported.rule.code in _NEVER_MOVED:
         return

@@ -10,7 +10,7 @@ from typing import TypeAlias
 
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Applicability, Fix, compatible
-from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.settings import Severity
 from splat_ls.text.record import replace
 from splat_ls.text.span import Offset
@@ -24,16 +24,16 @@ def group_key(section_start: Offset, cause: SharedCause) -> Hashable:
     return cause if cause.address else (section_start, cause)
 
 
-def by_cause(found: Iterable[Placed]) -> list[list[Placed]]:
+def by_cause(found: Iterable[PlacedFinding]) -> list[list[PlacedFinding]]:
     """Returns the uses of each cause. A finding without a shared cause is a group of its own."""
-    groups: dict[Hashable, list[Placed]] = {}
+    groups: dict[Hashable, list[PlacedFinding]] = {}
     for number, (start, finding) in enumerate(found):
         key = group_key(start, finding.cause) if finding.cause else number
         groups.setdefault(key, []).append((start, finding))
     return list(groups.values())
 
 
-def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
+def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
     """Returns the finding of the first use, as severe as the worst, with fixes for all of them."""
     start, first = min(uses, key=_rank)
     if first.cause is None:
@@ -54,7 +54,7 @@ def one_for_all(uses: Sequence[Placed], repair: Repair) -> Placed:
     return start, replace(first, parts=parts, severity=severity, other_uses=tuple(others))
 
 
-def _rank(use: Placed) -> tuple[bool, ...]:
+def _rank(use: PlacedFinding) -> tuple[bool, ...]:
     """Puts a use last if its rule is set to less than a warning, and a finding at the cause itself first."""
     _, finding = use
     is_at_cause = finding.cause is not None and finding.cause.is_here

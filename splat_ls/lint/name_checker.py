@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from splat_ls.lint.attribute_checker import Unchecked
-from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Category, Rule
 from splat_ls.lint.settings import Settings, Severity
@@ -30,13 +30,13 @@ def check_names(
     rules: Sequence[Rule],
     settings: Settings,
     unchecked: list[Unchecked],
-) -> list[Placed]:
+) -> list[PlacedFinding]:
     """Returns a finding for each use of a wrong name in some sections, which are given with their `starts`.
 
     A crash is added to `unchecked`, unless that has one already: a bug in the parser breaks all rules alike.
     """
     name_rules = [rule for rule in rules if rule.category is Category.NAMES]
-    found: list[Placed] = []
+    found: list[PlacedFinding] = []
     for section, start in starts.items():
         checkpoint()
         if section.block is None:

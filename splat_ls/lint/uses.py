@@ -7,7 +7,7 @@ from typing import Final
 
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.lint.attribute_checker import WITHOUT_FIXES, check_guarded, is_trivial
-from splat_ls.lint.finding import Finding, Placed
+from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.name_checker import name_findings
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings
@@ -22,7 +22,7 @@ _AS_CALLED: Final = replace(WITHOUT_FIXES, checks_environments=False)
 
 def uses_in(
     tree: Tree, module: Module, rules: Sequence[Rule], touches: Callable[[Span], bool] = lambda _: True
-) -> Iterator[Placed]:
+) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
     Any failure or wrong shape counts as a use of itself, since it's the cause of findings in callers.

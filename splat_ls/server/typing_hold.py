@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from splat_ls.lint.finding import Placed
+from splat_ls.lint.finding import PlacedFinding
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record
 from splat_ls.text.span import Offset, TextEdit
@@ -59,7 +59,7 @@ class TypingHold:
         self._latest.pop(path, None)
         self._old.pop(path, None)
 
-    def let_through(self, path: str, findings: Sequence[Placed]) -> Sequence[Placed]:
+    def let_through(self, path: str, findings: Sequence[PlacedFinding]) -> Sequence[PlacedFinding]:
         """Records all findings of a file, and returns those that don't have to wait."""
         keys = [_keys(placed) for placed in findings]
         self._latest[path] = set().union(*keys)
@@ -74,7 +74,7 @@ def pause_seconds(delay_seconds: float) -> float:
     return min(_PAUSE_IN_DELAYS * delay_seconds, _MAX_PAUSE_SECONDS)
 
 
-def _keys(placed: Placed) -> list[_Key]:
+def _keys(placed: PlacedFinding) -> list[_Key]:
     """Returns a key for each use of a finding's cause. Once the first is repaired, the finding moves to the next."""
     section_start, finding = placed
     return [_Key(use.code, use.message, section_start + use.anchor) for use in (finding, *finding.other_uses)]

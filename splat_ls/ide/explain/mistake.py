@@ -12,7 +12,7 @@ from splat_ls.failures.phrases import as_clause, as_code
 from splat_ls.fixes.replace import with_replaced
 from splat_ls.ide.explain.plans import Plans, first_environment
 from splat_ls.ide.explain.splat_sentence import WHOLE_MAP, source_phrase
-from splat_ls.lint.attribute_checker import Wanted, advised_findings, check_attribute
+from splat_ls.lint.attribute_checker import CheckRequest, advised_findings, check_attribute
 from splat_ls.lint.checker import same_finding
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Category, Topic
@@ -147,7 +147,7 @@ def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
     """Adds the fix of a cause, which is only validated for the use that's shown."""
     if finding.cause is None or not finding.cause.has_repair:
         return finding
-    repaired = check_attribute(attribute, RULES, Settings(), Wanted(within=finding.span, depth=Depth.ADVICE))
+    repaired = check_attribute(attribute, RULES, Settings(), CheckRequest(within=finding.span, depth=Depth.ADVICE))
     return same_finding(finding, among=repaired)
 
 
