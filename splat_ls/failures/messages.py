@@ -208,7 +208,12 @@ def _module_call(site: FailureSite) -> str | None:
     """Returns the address of a module call if the failing step reads one of its instances, not one of its outputs."""
     actual = site.failure.actual
     call = site.context.module.declaration(actual.origin)
-    if call and call.block.type == "module" and site.failure.kind is FailureKind.ATTRIBUTE and not actual.instances:
+    if (
+        call
+        and call.block.type == "module"
+        and site.failure.kind is FailureKind.ATTRIBUTE
+        and not actual.is_instance_map
+    ):
         return actual.origin
     return None
 

@@ -18,7 +18,7 @@ def is_one_object(value: Value) -> bool:
     """Returns whether a value is an object with fixed attributes, not one that serves as a map."""
     if value.is_closed:
         return Kind.OBJECT in value.type.kinds  # `merge(host, { port = 22 })`
-    return value.type.kind is Kind.OBJECT and not value.element and not value.instances
+    return value.type.kind is Kind.OBJECT and not value.element and not value.is_instance_map
 
 
 def is_loop_over_object(context: NodeContext) -> bool:

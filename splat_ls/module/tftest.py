@@ -10,7 +10,7 @@ from splat_ls.evaluate.type_constraint import value_of_type
 from splat_ls.module.resolve import Resolver, look_up
 from splat_ls.syntax.items import Block, PlacedAttribute
 from splat_ls.value.scope import Names, Scope
-from splat_ls.value.value import Value, either, unknown_value
+from splat_ls.value.value import Value, join_values, unknown_value
 
 
 def scope_in_test(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> Scope:
@@ -43,7 +43,7 @@ def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute)
         if not is_input:
             # An assertion sees the value as it's written in OpenTofu, but with the module's type in Terraform.
             values.append(in_module)
-        variables[name] = either(value.marked([value.sensitive, in_module.sensitive]) for value in values)
+        variables[name] = join_values(value.marked([value.sensitive, in_module.sensitive]) for value in values)
     return variables
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import partial
 
 from splat_ls.text.record import replace
-from splat_ls.value.type import COLLECTIONS, MAPS, SCALARS, SEQUENCES, UNKNOWN_TYPE, Kind, Type, either_type, one_of
+from splat_ls.value.type import COLLECTIONS, MAPS, SCALARS, SEQUENCES, UNKNOWN_TYPE, Kind, Type, join_types, one_of
 from splat_ls.value.unify import beside_unknown
 from splat_ls.value.value import UNKNOWN, Value, any_of, perhaps
 
@@ -79,7 +79,7 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
         # The instances of a block are all the same object.
         distinct = {member: widen(member) for member in dict.fromkeys(value.members)}
         result = _with_members(value, [distinct[member] for member in value.members])
-        element_type = either_type(member.type for member in distinct.values())
+        element_type = join_types(member.type for member in distinct.values())
     else:
         named = {name: widen(member) for name in value.possible_names or () if (member := value.member(name))}
         result = replace(value, data=UNKNOWN, element=widen(value.each), known_attributes=named or None)

@@ -9,7 +9,16 @@ from splat_ls.evaluate.type_constraint import conformed, value_of_type
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import NUMBER, STRING, Kind
-from splat_ls.value.value import UNKNOWN, Nullness, Tristate, Value, either, object_value, repeated_value, unknown_value
+from splat_ls.value.value import (
+    UNKNOWN,
+    Nullness,
+    Tristate,
+    Value,
+    join_values,
+    object_value,
+    repeated_value,
+    unknown_value,
+)
 from tests.support.answer import evaluated
 
 VARIABLES = {
@@ -123,7 +132,7 @@ def test_null(text: str, null: Nullness) -> None:
 
 
 def test_members_inherit() -> None:
-    secret = Value(either([unknown_value(STRING)]).type, sensitive=Tristate.YES, origin="var.a")
+    secret = Value(join_values([unknown_value(STRING)]).type, sensitive=Tristate.YES, origin="var.a")
     value = object_value({"a": secret})
     member = value.member("a")
     assert member

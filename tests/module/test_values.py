@@ -93,7 +93,7 @@ def test_repeated_blocks(argument: str, type_: str, null: Nullness, length: int 
     for kind, address in (("resource", "aws_vpc.x"), ("data", "data.aws_vpc.x"), ("ephemeral", "ephemeral.aws_vpc.x")):
         value = evaluated(text.replace("resource", kind), address)
         assert (str(value.type), value.null, value.length, value.origin) == (type_, null, length, address)
-        assert value.instances is ("for_each" in argument)
+        assert value.is_instance_map is ("for_each" in argument)
 
 
 @pytest.mark.parametrize(

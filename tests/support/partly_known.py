@@ -5,12 +5,12 @@ from __future__ import annotations
 from random import Random
 
 from splat_ls.text.record import replace
-from splat_ls.value.type import COLLECTIONS, MAPS, UNKNOWN_TYPE, UNTYPED, Kind, Type, either_type
+from splat_ls.value.type import COLLECTIONS, MAPS, UNKNOWN_TYPE, UNTYPED, Kind, Type, join_types
 from splat_ls.value.value import (
     Nullness,
     Tristate,
     Value,
-    either,
+    join_values,
     object_value,
     repeated_value,
     tuple_value,
@@ -45,9 +45,11 @@ def _without_parts(value: Value, random: Random) -> Value:
     members = [partly_known(each, random) for each in value.members]
     named = dict(zip(value.names or (), members, strict=False))
     if chance < 0.7 or kind is Kind.SET:
-        found = repeated_value(kind, either(members) if members else None, named if random.random() < 0.5 else None)
+        found = repeated_value(
+            kind, join_values(members) if members else None, named if random.random() < 0.5 else None
+        )
         return replace(found, type=value.type) if kind in COLLECTIONS and random.random() < 0.7 else found
     if kind in COLLECTIONS:
-        element = either_type([each.type for each in members]) if members else value.type.element
+        element = join_types([each.type for each in members]) if members else value.type.element
         return replace(value, type=Type(kind, element), data=named if kind is Kind.MAP else tuple(members))
     return object_value(named) if kind is Kind.OBJECT else tuple_value(members)

@@ -58,7 +58,7 @@ def call_sentence(context: NodeContext, call: Call) -> str:
             return _join(separator, list_)
         case "flatten", [list_]:
             return _flatten(list_)
-        case "values", [map_] if map_.value().instances:
+        case "values", [map_] if map_.value().is_instance_map:
             return "All instances, in the order of their keys"
         case "values", [_]:
             return "The values of the map, in the order of its keys"

@@ -181,7 +181,7 @@ def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_ad
 def _map_sentence(splat: Splat, *, fails: bool) -> str:
     """Returns a shorter sentence than the finding's, which editors show in the same popup."""
     source = splat.source_value
-    kind = "an object" if source.type.kind is Kind.OBJECT and not source.instances else "a map"
+    kind = "an object" if source.type.kind is Kind.OBJECT and not source.is_instance_map else "a map"
     sentence = f"{source_phrase(splat)} is {kind}"
     if fails:
         return sentence

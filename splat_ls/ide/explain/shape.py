@@ -216,6 +216,6 @@ def _builds_map(context: NodeContext) -> bool:
 def _has_known_part(value: Value) -> bool:
     if value.resource_type:
         return False  # An instance is shown by its type alone.
-    if value.names and (value.instances or value.type.kind is Kind.MAP):
+    if value.names and (value.is_instance_map or value.type.kind is Kind.MAP):
         return True  # The keys aren't in the type.
     return value.is_wholly_known or any(map(_has_known_part, value.members))

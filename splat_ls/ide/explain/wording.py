@@ -45,7 +45,7 @@ def elements(context: NodeContext, source: Expression) -> Elements:
     value = context.value(source)
     block = whole_block(context, source)
     return Elements(
-        name="instance" if block or value.instances else "element",
+        name="instance" if block or value.is_instance_map else "element",
         count=public_length(value),
         is_switch=block is not None and is_switch(context.module, block),
     )

@@ -68,7 +68,7 @@ def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether `merge(local.defaults, var.untyped)[*].port` may work, because a caller passes the key `port`."""
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
-        if has_untyped_members and splat.site.each_steps and not splat.source_value.instances:
+        if has_untyped_members and splat.site.each_steps and not splat.source_value.is_instance_map:
             still_fails = any(after.contains(site.context) for site in failure_sites(after.attribute.in_plan))
             return still_fails or not failures_at(before)
     return False
