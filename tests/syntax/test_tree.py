@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import tracemalloc
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from hypothesis import example, given
@@ -12,6 +13,7 @@ from hypothesis import strategies as st
 
 from splat_ls.syntax.items import Block
 from splat_ls.syntax.nodes import Traversal
+from splat_ls.syntax.parser import parse_expression
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span, TextEdit
 
@@ -89,6 +91,40 @@ def test_what_an_edit_does_not_touch_stays_the_same() -> None:
     old, new = ({p.attribute.name: p.attribute for p in each.sections[0].attributes()} for each in (tree, edited))
     assert new["tags"] is old["tags"]
     assert new["count"] is not old["count"]
+
+
+def count_parses(tree: Tree) -> int:
+    """Reads every value, and returns how many attributes that sends to the parser.
+
+    The calls are counted before the parser's cache, which would hide a needless parse of a short attribute.
+    """
+    with patch("splat_ls.syntax.items.parse_expression", wraps=parse_expression) as parse:
+        for section in tree.sections:
+            for placed in section.attributes():
+                _ = placed.attribute.value
+    return parse.call_count
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "reparsed"),
+    [
+        pytest.param("count = 2", "count = 3", 1, id="a value"),
+        pytest.param("[tags]", "[tags, id]", 1, id="a nested block"),
+        pytest.param("local.ids", "local.names", 1, id="a heredoc"),
+        pytest.param("a[*].id", "a[*].", 1, id="half-typed code"),
+        pytest.param("locals {\n", "locals {\n  a = b\n  c = d\n", 2, id="two new attributes"),
+        pytest.param("  ids  = aws_subnet.a[*].id\n", "", 0, id="a deleted attribute"),
+        pytest.param('"aws_subnet" "a"', '"aws_subnet" "public"', 0, id="a label"),
+        pytest.param("# A comment", "\n# A longer comment", 0, id="a comment that moves everything"),
+        pytest.param(MODULE, MODULE.replace("o.id", "o.arn"), 1, id="the whole text with one change"),
+    ],
+)
+def test_incremental_parsing_only_reparses_changed_attributes(old: str, new: str, reparsed: int) -> None:
+    tree = Tree.of(MODULE)
+    assert count_parses(tree) == 6
+    start = MODULE.index(old)
+    edited = tree.edited(TextEdit(Span(start, start + len(old)), new))
+    assert count_parses(edited) == reparsed
 
 
 def test_an_open_brace_does_not_swallow_the_next_block() -> None:
