@@ -115,9 +115,21 @@ def random_modules(seed: int, count: int) -> list[dict[str, str]]:
     return [_random_module(random) for _ in range(count)]
 
 
-def _random_module(random: Random) -> dict[str, str]:
+def _random_block(random: Random) -> str:
     kind, around = random.choice(_PLACES)
-    text = around.replace("EXPRESSION", random_expression(random, kind, random.choice((0, 1, 1, 2)), _LEAVES))
+    return around.replace("EXPRESSION", random_expression(random, kind, random.choice((0, 1, 1, 2)), _LEAVES))
+
+
+def _block_with_legacy_splat(random: Random) -> str:
+    """Gives `fix` something to change. Other blocks that plan hardly ever have a finding with a fix."""
+    while True:
+        text = _random_block(random)
+        if "[*]" in text:
+            return text.replace("[*]", ".*", 1)
+
+
+def _random_module(random: Random) -> dict[str, str]:
+    text = _block_with_legacy_splat(random) if random.random() < 0.5 else _random_block(random)
     texts = {"main.tf": f"{text}\n\n{_DECLARED}"}
     for address, repetition in _BLOCKS.items():
         if re.search(rf"\b{re.escape(address)}\b", text):

@@ -23,7 +23,13 @@ def test_positions_lead_back_to_their_offsets(text: str, data: st.DataObject, en
 
 @given(TEXTS, st.sampled_from(Encoding), st.integers(0, 9), st.integers(0, 99))
 def test_positions_past_the_end_are_at_the_end(text: str, encoding: Encoding, line: int, column: int) -> None:
-    assert 0 <= Document(text).offset(Position(line, column), encoding) <= len(text)
+    document = Document(text)
+    assert 0 <= document.offset(Position(line, column), encoding) <= len(text)
+
+    spans = lines(document)
+    end = spans[line].end if line < len(spans) else len(text)
+    past_the_end = Position(line, len(text.encode()) + column)
+    assert document.offset(past_the_end, encoding) == end
 
 
 def test_encodings_count_wide_characters_their_own_way() -> None:
