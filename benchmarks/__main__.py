@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from benchmarks import check, inputs, server, small_module, with_findings
+from benchmarks import check, inputs, parsing, server, small_module, with_findings
 from benchmarks.versions import Version, install_commit, install_working_tree
 
 
@@ -25,7 +25,9 @@ def main() -> None:
         _print_table(small_module.costs(folder / "small", versions, scale))
         if options.repository:
             _print_table(check.repositories(options.repository, versions, runs))
-        _print_table(server.typing(_files_to_type_in(folder, options.file, scale), versions, scale))
+        files = list(_files_to_type_in(folder, options.file, scale))
+        _print_table(server.typing(files, versions, scale))
+        _print_table(parsing.costs(files, versions, runs))
         if options.callers:
             root, file = options.callers
             _print_table(server.callers((root / file).resolve(), root.resolve(), versions[0], scale))
@@ -40,7 +42,7 @@ def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description=__doc__)
     add = parser.add_argument
     add("--repository", type=Path, nargs="+", action="extend", default=[], help="folders to time `check` and tflint in")
-    add("--runs", type=int, default=3, help="how often to check each repository (default: %(default)s)")
+    add("--runs", type=int, default=3, help="how often to time each check and parse (default: %(default)s)")
     add("--file", type=Path, help="a real file to time keystrokes in; it isn't changed")
     add("--against", metavar="COMMIT", help="measure that commit too, in pairs with the working tree")
     add(

@@ -1,4 +1,4 @@
-"""The speed of the language server. Each public function yields a table, header first."""
+"""The speed of the language server. `typing` and `callers` each yield a table, header first."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ def typing(files: Iterable[Path], versions: Sequence[Version], scale: float) -> 
     for path in files:
         lines = path.read_bytes().count(b"\n")
         for version in versions:
-            label = _name(path) if version is versions[0] else f"The same with {version.name}"
+            label = short_name(path) if version is versions[0] else f"The same with {version.name}"
             yield label, f"{lines:,}", *_type_in(path, version, scale)
 
 
 def callers(path: Path, root: Path, version: Version, scale: float) -> Iterator[Sequence[str]]:
     """Measures the background work for a file in a module that others in `root` call."""
-    yield _name(path), "Measured"
-    places = _references(path, count=max(round(_COMMENTS * scale), 1))
+    yield short_name(path), "Measured"
+    places = references(path, count=max(round(_COMMENTS * scale), 1))
     with Client(path, root, version) as client:
         client.open()
         start = perf_counter()
@@ -62,7 +62,7 @@ def callers(path: Path, root: Path, version: Version, scale: float) -> Iterator[
 
 def _type_in(path: Path, version: Version, scale: float) -> Sequence[str]:
     """Types a letter at the end of a reference and deletes it again, in places throughout a file."""
-    places = _references(path, count=round(_KEYSTROKES * scale / 2))
+    places = references(path, count=round(_KEYSTROKES * scale / 2))
     start = perf_counter()
     with Client(path, path.parent, version) as client:
         client.open()
@@ -76,7 +76,7 @@ def _type_in(path: Path, version: Version, scale: float) -> Sequence[str]:
     return f"{startup:.1f} s", _milliseconds(median(times)), _milliseconds(p95), memory
 
 
-def _references(path: Path, count: int) -> list[tuple[int, int]]:
+def references(path: Path, count: int) -> list[tuple[int, int]]:
     """Returns the line and end column of references that are spread evenly over a file."""
     lines = path.read_text("utf-8").split("\n")
     places = [(number, found.end()) for number, line in enumerate(lines) if (found := _REFERENCE.match(line))]
@@ -85,7 +85,7 @@ def _references(path: Path, count: int) -> list[tuple[int, int]]:
     return [places[number * len(places) // count] for number in range(count)]
 
 
-def _name(path: Path) -> str:
+def short_name(path: Path) -> str:
     return f"{path.parent.name}/{path.name}"
 
 
