@@ -9,7 +9,7 @@
 
 - id: splat-ls-check
   name: splat-ls check
-  description: Report mistakes and outdated syntax in splat expressions.
+  description: Report mistakes and outdated syntax in the changed files only.
   entry: splat-ls check --force-exclude
   language: python
   files: \.(tf|tofu|tftest\.hcl|tofutest\.hcl)$

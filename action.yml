@@ -1,5 +1,5 @@
 name: splat-ls
-description: Report mistakes and outdated syntax in Terraform and OpenTofu splat expressions.
+description: Check the splats, names, types, tfvars and templates of Terraform and OpenTofu code.
 branding:
   icon: code
   color: purple
