@@ -34,7 +34,8 @@ class TableBuildHook(BuildHookInterface[Any]):
         note = Path(self.root, "splat_ls", "schemas", "README.md")
         if old := old_tables(note.read_text("utf-8"), datetime.now(timezone.utc).date()):
             command = "::warning::" if "GITHUB_ACTIONS" in os.environ else ""
-            self.app.display_warning(f"{command}Tables over half a year old (see docs/schemas.md): {', '.join(old)}")
+            message = f"Tables over half a year old (see docs/maintenance.md): {', '.join(old)}"
+            self.app.display_warning(command + message)
         sys.path.insert(0, self.root)
         from splat_ls.syntax.parser import build_tables
 
