@@ -1,4 +1,4 @@
-"""Measures the command line and the language server, and prints Markdown tables. See docs/performance.md."""
+"""Measures the command line and the language server, and prints Markdown tables. See docs/maintenance.md."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
     python -m scripts.update_schemas SOURCE …
 
 A source is a wheel of CDK Terrain's bindings, whose generated JavaScript names each attribute with its type, or the
-output of `terraform providers schema -json`. See docs/schemas.md for how sources are merged.
+output of `terraform providers schema -json`. See docs/maintenance.md for how sources are merged.
 """
 
 from __future__ import annotations
