@@ -9,11 +9,12 @@ _PACKAGE: Final = os.path.dirname(os.path.dirname(__file__))
 
 
 def read_packaged(*names: str) -> bytes:
-    """Returns what's in a file of the package, nothing if there's no such file.
+    """Returns the content of a file in the package, or empty bytes if the file doesn't exist.
 
-    `names` are those of its folders and its own.
+    `names` are the components of the file's path, relative to the package.
     """
-    path = os.path.join(_PACKAGE, *names)  # Importing pathlib takes 3 % of the time for a small file.
+    # Use `os.path`, because importing pathlib would add 3% to the time of checking a small file.
+    path = os.path.join(_PACKAGE, *names)
     if not os.path.isfile(path):
         return b""
     with open(path, "rb") as file:

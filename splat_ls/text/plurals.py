@@ -1,4 +1,4 @@
-"""Tells whether an English name stands for one thing or for several."""
+"""Guesses whether an English name is singular or plural."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Final
 _NOT_PLURAL: Final = re.compile(r".{,3}|.*(ss|us|is)|alias|analytics|cors|https|kubernetes|postgres|series|windows")
 """Words that only look like plurals: `dns`, `ingress`, `status`, `redis`."""
 _ABBREVIATIONS: Final = re.compile(r"(ami|api|az|ca|db|eni|id|ip|lb|ou|sa|sg|sku|uri|vm|v?[cg]pu)s")
-"""Plurals that look like those words."""
+"""Plurals of abbreviations, such as `ids` and `amis`, which `_NOT_PLURAL` would wrongly reject."""
 
 
 def is_plural(name: str) -> bool:

@@ -1,12 +1,12 @@
-"""The base class of all records, and the only file that knows msgspec.
+"""The base class of all records, and the only file that imports msgspec.
 
 Structs are quicker than dataclasses to define, create and copy, which saves a fifth of each run. But msgspec is
 compiled, so neither the playground nor the VS Code extension includes it. Without it, records are dataclasses.
 
-A record is frozen and compares by its fields. It can say otherwise with these options:
+A record is frozen and compares by its fields. A subclass can change that with these class keywords:
 
     frozen=False    its fields can be assigned
-    eq=False        it compares by identity. Never combine that with an `__eq__`, which `!=` would ignore
+    eq=False        it compares by identity. Don't also define `__eq__`, because `!=` would ignore that method
     order=True      it sorts by its fields
     kw_only=True    its fields are passed by keyword
     dict=True       it can have a `cached_property`
@@ -21,7 +21,8 @@ from typing import TYPE_CHECKING, ClassVar
 __all__ = ["Record", "field", "force_setattr", "replace"]
 
 if TYPE_CHECKING:
-    from dataclasses import field, replace  # mypy only checks the fields that are passed to this `replace`.
+    # Type-check against the `replace` of dataclasses, because mypy only verifies keyword arguments for that function.
+    from dataclasses import field, replace
 
     from typing_extensions import dataclass_transform
 
@@ -47,9 +48,11 @@ else:
 
     class Record:
         def __init_subclass__(cls, **options: bool) -> None:
-            # A frozen dataclass takes much longer to create. mypy, and the tests with msgspec, find any assignment.
+            # Never freeze the dataclass, because frozen instances are much slower to create. An assignment to a frozen
+            # record is still caught by mypy, and by the tests that run with msgspec.
             is_frozen = options.pop("frozen", True)
-            options.pop("dict", None)  # Without slots, every class allows both.
+            # Ignore `dict` and `weakref`: a class without slots already has a `__dict__` and allows weak references.
+            options.pop("dict", None)
             options.pop("weakref", None)
             needs_hash = is_frozen and options.get("eq", True) and "__hash__" not in vars(cls)
             dataclass(cls, unsafe_hash=needs_hash, **options)
