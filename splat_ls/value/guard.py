@@ -1,4 +1,8 @@
-"""Reachability: the conditions under which a node is evaluated."""
+"""Reachability: the conditions under which a node is evaluated.
+
+Guards form a linked list from the innermost construct outward. In `[for h in var.hosts : h.on ? h.ip : null]`, `h.ip`
+has a CONDITION guard (`h.on` is true) inside an ELEMENT guard (`var.hosts` isn't empty).
+"""
 
 from __future__ import annotations
 
@@ -12,26 +16,26 @@ from splat_ls.value.value import Tristate, Value
 
 
 class GuardKind(Enum):
-    BLOCK = "the instances of a block"
-    ELEMENT = "the elements of a collection"
-    CONDITION = "a conditional, or the `if` of a loop"
-    OPERAND = "the other operand of `&&` or `||`"
-    CATCH = "`try` or `can`"
+    BLOCK = "a block must have at least one instance"
+    ELEMENT = "a collection must have at least one element"
+    CONDITION = "the condition of a conditional, or the `if` of a loop, must select the node"
+    OPERAND = "the other operand of `&&` or `||` must not decide the result alone"
+    CATCH = "`try` or `can` catches the node's failures"
 
 
 class Guard(Record, frozen=False, eq=False):
-    """One construct around a node that decides whether it's evaluated, or whether its failure matters.
-
-    `holds` is whether this guard lets evaluation through, which it does if `condition` is `truth`. `is_deferred` is
-    whether only apply can tell.
-    """
+    """A construct around a node that decides whether the node is evaluated, or whether its failure matters."""
 
     kind: GuardKind
     holds: Tristate
+    """Whether this guard lets evaluation through. `reach` also considers the outer guards."""
     outer: Guard | None = None
     condition: Expression | None = None
+    """The expression that decides whether the guard holds. For a block, that's its `count` or `for_each`."""
     truth: bool = True
+    """The value that a boolean `condition` must have for the guard to hold."""
     is_deferred: bool = False
+    """Whether the guard depends on a value that's only known after apply."""
 
     def __iter__(self) -> Iterator[Guard]:
         """Yields this guard and the outer ones."""
@@ -63,7 +67,7 @@ UNREACHABLE: Final = Guard(GuardKind.CONDITION, Tristate.NO)
 
 
 def has_truth(condition: Value, truth: bool) -> Tristate:
-    """Returns whether a condition is `truth`. Strings convert, as they do in the engine."""
+    """Returns whether `condition` equals `truth`. Strings such as "true" are converted to bools, as in the engine."""
     if condition.data not in (True, False, "true", "false", "1", "0"):
         return Tristate.UNKNOWN
     return Tristate.YES if (condition.data in (True, "true", "1")) is truth else Tristate.NO

@@ -1,6 +1,7 @@
-"""Numbers: exact ones, as int or Decimal.
+"""Exact arithmetic on numbers, which are stored as int or Decimal.
 
-The engine computes in binary, with 512 bits. Where that shows, as in `0.1 + 0.2`, the result isn't known here.
+The engine uses 512-bit binary floats. If their rounding could affect a result, as in `0.1 + 0.2`, the result is
+unknown.
 """
 
 from __future__ import annotations
@@ -25,11 +26,13 @@ _UNUSUAL_NUMBER: Final = re.compile(r"[+-]?([iI]nf(inity)?|[0-9]*(\.[0-9]*)?[pP]
 
 
 def parse_number(text: str) -> Value | None:
-    """Returns the number that `text` stands for, None if it isn't one."""
-    if len(text) < _MAX_DIGITS and text.isascii() and text.isdecimal():  # Most numbers are like this.
+    """Parses a number. Returns None if `text` isn't a number."""
+    # This is a fast path for plain integers.
+    if len(text) < _MAX_DIGITS and text.isascii() and text.isdecimal():
         return number_value(int(text))
     if _UNUSUAL_NUMBER.fullmatch(text):
-        return UNKNOWN_NUMBER  # The engine also takes `Inf` and `1p4`.
+        # The engine accepts infinity (`Inf`) and binary exponents (`1p4`), which aren't modeled here.
+        return UNKNOWN_NUMBER
     if not _NUMBER.fullmatch(text):
         return None
     exponent = text.lower().partition("e")[2]
@@ -37,12 +40,13 @@ def parse_number(text: str) -> Value | None:
         return UNKNOWN_NUMBER
     number = Decimal(text)
     if number == 0 and text.startswith("-"):
-        return UNKNOWN_NUMBER  # The engine keeps the sign of `-0`.
+        # Leave `-0` unknown, because the engine keeps its sign and Python's int doesn't.
+        return UNKNOWN_NUMBER
     return exact_number(number)
 
 
 def exact_number(number: Number) -> Value:
-    """Returns a number as a value, an unknown one if it has too many digits."""
+    """Wraps a number in a `Value`, which is unknown if the number has too many digits."""
     if isinstance(number, Decimal):
         if abs(number.adjusted()) > _MAX_DIGITS:
             return UNKNOWN_NUMBER
@@ -55,7 +59,7 @@ def number_text(number: Number) -> str:
 
 
 def calculate(operator: str, left: Number, right: Number) -> Value | None:
-    """Returns the result of an arithmetic operation, None if there's none."""
+    """Returns the result of an arithmetic operation, or None for `0 / 0`, which fails."""
     if right == 0 and operator in "/%":
         return None if operator == "/" and left == 0 else UNKNOWN_NUMBER
     if not (_is_binary(left) and _is_binary(right)):
@@ -81,6 +85,6 @@ def calculate(operator: str, left: Number, right: Number) -> Value | None:
 
 
 def _is_binary(number: Number) -> bool:
-    """Returns whether a binary number can be exactly this one."""
+    """Returns whether a binary float can represent `number` exactly: true for 0.5, false for 0.1."""
     denominator = number.as_integer_ratio()[1]
     return denominator & (denominator - 1) == 0

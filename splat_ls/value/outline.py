@@ -1,4 +1,8 @@
-"""Lays out nested code in limited space. Inner levels are cut before outer names."""
+"""Lays out a nested value or type in limited space, such as a hover.
+
+An outline is a tree of bracketed groups, with strings as its leaves. `single_line` fits an outline on one line, and
+`lay_out` on several. If space runs out, nested groups shrink to `{ … }` before any outer entries are left out.
+"""
 
 from __future__ import annotations
 
@@ -12,15 +16,15 @@ from splat_ls.text.record import Record, replace
 
 _INDENT: Final = "  "
 _MIN_HEIGHT: Final = 4
-"""Fewer lines would hold little but brackets."""
+"""The minimum height for a multi-line layout. With fewer lines, the brackets would use most of the space."""
 _MAX_PADDED_NAME: Final = 32
-"""Longer names aren't aligned with the others, since that would leave no room for any value."""
+"""Names are padded to at most this width, so that one long name doesn't use up the room for all values."""
 
 Outline: TypeAlias = "Group | str"
 
 
 class Entry(Record):
-    """An attribute, or an element if it has no name."""
+    """An attribute of an object, or an element of a sequence if `name` is empty."""
 
     content: Outline
     name: str = ""
@@ -38,13 +42,13 @@ class Group(Record, eq=False, dict=True):
 
     @cached_property
     def padding(self) -> int:
-        """The width of the names, if each entry has its own line."""
+        """The width that names are padded to, so that the `=` signs line up in a multi-line layout."""
         longest = max((len(entry.name) for entry in self.entries), default=0)
         return min(longest, _MAX_PADDED_NAME)
 
     @property
     def height(self) -> int:
-        """The number of lines, if each entry and each bracket has one."""
+        """The number of lines when the group is expanded: one per entry, and two for the brackets."""
         return len(self.entries) + 2
 
     @cached_property
@@ -57,7 +61,7 @@ class Group(Record, eq=False, dict=True):
         return self.around([f"{entry.label()}{entry.content}" for entry in self.entries])
 
     def __str__(self) -> str:
-        """Returns the whole group on one line. Cutting a table compares each part with all other rows."""
+        """Returns the whole group on one line. The text is cached, because hover tables compare groups repeatedly."""
         return self._line
 
     def around(self, texts: Sequence[str]) -> str:
@@ -71,21 +75,21 @@ def in_call(function: str, argument: Outline) -> Outline:
 
 
 def enclosed(before: str, inner: Outline, after: str) -> Outline:
-    """Returns an outline with text around it, which takes no extra lines."""
+    """Adds a prefix and a suffix to an outline. In a group, they become part of the opener and the closer."""
     if isinstance(inner, str):
         return before + inner + after
     return replace(inner, opener=before + inner.opener, closer=inner.closer + after)
 
 
 def single_line(outline: Outline, width: int) -> str:
-    """Returns as much as fits in about `width` characters."""
+    """Renders an outline on one line, abbreviated to about `width` characters."""
     whole = str(outline)
     if len(whole) <= width:
         return whole
     if isinstance(outline, str):
         return f'{whole[: max(width - 2, 1)]}…"' if whole.startswith('"') else whole
 
-    # Each entry starts in its shortest form. Those that fit then share the spare room, from left to right.
+    # Start with the shortest form of each entry. If all entries fit, expand them into the spare room, left to right.
     texts: list[str] = []
     for entry in outline.entries:
         texts.append(entry.label() + _shortest(entry.content))
@@ -98,9 +102,10 @@ def single_line(outline: Outline, width: int) -> str:
 
 
 def lay_out(outline: Outline, *, width: int, height: int) -> str:
-    """Returns one line if that's enough, and otherwise an entry on each of at most `height` lines."""
+    """Renders an outline on one line if it fits, and otherwise with one entry per line, in at most `height` lines."""
     if isinstance(outline, str):
-        return single_line(outline, width * 3)  # A long string can wrap a little.
+        # Allow a string three times the width, because it can wrap when it's displayed.
+        return single_line(outline, width * 3)
     if len(str(outline)) <= width or height < _MIN_HEIGHT:
         return single_line(outline, width)
     if outline.height > height:
@@ -122,14 +127,19 @@ def _first_entries(group: Group, width: int) -> str:
         if len(_shortest(entry.content)) > room:
             break
         if entry.name:
-            texts.append(entry.label() + _shortest(entry.content))  # That leaves the room to the next names.
+            # Keep an attribute's value short, to leave room for more attribute names.
+            texts.append(entry.label() + _shortest(entry.content))
         else:
-            texts.append(single_line(entry.content, room))  # One whole element says more than `{ … }, { … }`.
+            # Give an element all the room, because one whole element says more than `{ … }, { … }`.
+            texts.append(single_line(entry.content, room))
     return group.around([*texts, "…"])
 
 
 def _groups_to_expand(root: Group, width: int, height: int) -> set[Group]:
-    """Chooses the groups that get a line for each entry: those that are too wide, outer ones first."""
+    """Chooses the groups to show with one entry per line.
+
+    Groups that are too wide for one line are expanded breadth-first, as long as `height` allows.
+    """
     expanded = set()
     spare_lines = height - 1
     waiting = deque([(root, width)])
@@ -166,14 +176,14 @@ def _room(entry: Entry, group: Group, width: int) -> int:
 
 
 def _crowded_lines(group: Group, width: int, height: int) -> list[str]:
-    """Lays out a group with more entries than lines. A comment names those that are left out, or counts them."""
+    """Lays out a group with more entries than lines. A final comment lists the omitted names, or says "and 5 more"."""
     count, comment = _overflow(group.entries, width, height - 2)
     *lines, closer = _lines(replace(group, entries=group.entries[:count]), width, expanded=())
     return [*lines, *comment, closer]
 
 
 def _overflow(entries: Sequence[Entry], width: int, height: int) -> tuple[int, list[str]]:
-    """Returns how many entries get a line, and the comment about the others."""
+    """Returns the number of entries to show, and the lines of the comment about the omitted entries."""
     margin = f"{_INDENT}# "
     for count in range(height - 1, 0, -1):
         names = ", ".join(entry.name for entry in entries[count:] if entry.name)

@@ -1,6 +1,8 @@
-"""Widening: keeps the structure of a value whose common type with other values is only partly known.
+"""Widening: approximates the conversion of a value to a common type that's only partly known.
 
-`on ? [for …] : []` is a tuple or a list, and the engine may convert its elements. They still have their attributes.
+For example, `on ? [for h in var.hosts : { ip = h.ip }] : []` may be a tuple or a list, and the engine may convert its
+elements. An unknown result would lose the fact that each element has an `ip`. Widening keeps that structure, and only
+forgets the facts that a conversion could change.
 """
 
 from __future__ import annotations
@@ -14,11 +16,13 @@ from splat_ls.value.value import UNKNOWN, Value, any_of, perhaps
 
 
 def widened(value: Value, peers: Value, *, may_coerce: bool = False) -> Value:
-    """Returns a value that covers `value` both before and after its type is unified with that of its peers.
+    """Returns a value that describes `value` both before and after its type is unified with other values' types.
 
-    `peers` covers all values that take part, including this one. Their common type is usually the most general one.
-    But inside collections of different kinds, the engine `may_coerce` one value to the type of another: that turns
-    `"1"` into a number in `true ? ["1"] : toset([2])`, and can drop attributes.
+    `peers` is the join of all values being unified, including `value`.
+
+    Unification usually picks the most general type. `may_coerce` means that the engine may pick a narrower type
+    instead, which happens inside collections of different kinds. Coercion can drop attributes, and it turns `"1"` into
+    a number in `true ? ["1"] : toset([2])`.
     """
     if not value.type.kinds or _has_type_of(value, peers):
         return value
@@ -37,7 +41,10 @@ def widened(value: Value, peers: Value, *, may_coerce: bool = False) -> Value:
 
 
 def widened_to(common: Type, value: Value, peers: Value) -> Value:
-    """Widens a value that's definitely converted to a common type, of which only the kind may be known."""
+    """Widens a value that's definitely converted to `common`.
+
+    If `common` is a list, set or map, the result gets that kind.
+    """
     result = widened(value, peers)
     if common.kind not in COLLECTIONS:
         return result
@@ -46,7 +53,8 @@ def widened_to(common: Type, value: Value, peers: Value) -> Value:
 
 def _has_type_of(value: Value, peers: Value) -> bool:
     if peers.resource_type and peers.data is UNKNOWN:
-        return True  # Their provider gives them one type, even if it has no table.
+        # All instances of a resource type have the same type, even if no schema is bundled for their provider.
+        return True
     if value.has_schema:
         return peers.known_attributes is value.known_attributes
     return peers.type.is_exact and peers.type == value.type
@@ -70,13 +78,13 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
     """Widens a value that may become a list, set or map, in which all members have one type."""
     widen = partial(widened, peers=peers.each, may_coerce=may_coerce)
     kinds = _collection_kinds(value, peers)
-    # A set drops duplicates, and a conversion to another object type drops attributes.
+    # Members may be lost: a set drops duplicates, and a conversion to another object type drops attributes.
     may_lose_members = Kind.SET in kinds or (may_coerce and Kind.OBJECT in kinds)
     if value.length == 0:
         result = value
         element_type = peers.each.type
     elif value.length and not may_lose_members:
-        # The instances of a block are all the same object.
+        # Widen each distinct member only once, because all instances of a block share one `Value` object.
         distinct = {member: widen(member) for member in dict.fromkeys(value.members)}
         result = _with_members(value, [distinct[member] for member in value.members])
         element_type = join_types(member.type for member in distinct.values())
@@ -86,10 +94,12 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
         result = replace(result, is_closed=bool(named), has_schema=False, resource_type=None)
         element_type = result.each.type
         if Kind.SET in kinds:
-            # A set takes over the marks of its members, and its length depends on their values.
+            # A set is sensitive if any member is sensitive. It's computed if any member is computed, because its length
+            # depends on the members' values.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
-    type_ = one_of(kinds, replace(element_type, untyped=True))  # If it's empty, its elements may have no type.
+    # Set `untyped` on the element type, because an empty collection may have no element type.
+    type_ = one_of(kinds, replace(element_type, untyped=True))
     return replace(result, type=replace(type_, untyped=value.type.untyped))
 
 
@@ -99,7 +109,8 @@ def _collection_kinds(value: Value, peers: Value) -> frozenset[Kind]:
     kinds = peers.type.kinds or beside_unknown(value.type).kinds
     if Kind.TUPLE in kinds:
         kinds |= {Kind.LIST}
-    return value.type.kinds | (kinds & SEQUENCES & COLLECTIONS)  # Nothing becomes a tuple.
+    # A sequence keeps its kind, or becomes a list or set. Unification never turns a list or set into a tuple.
+    return value.type.kinds | (kinds & SEQUENCES & COLLECTIONS)
 
 
 def _with_members(value: Value, members: list[Value]) -> Value:
