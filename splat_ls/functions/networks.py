@@ -1,4 +1,7 @@
-"""Functions on IP networks. Like those in `text.py`, they take and return plain data."""
+"""Functions on IP networks.
+
+They take and return plain Python data. None means that the result is unknown, and a ValueError that the call fails.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from splat_ls.value.number import Number
 _PREFIX: Final = re.compile(r"[0-9a-fA-F.:]+/[0-9]+")
 _IPV4_MAPPED: Final = IPv6Network("::ffff:0:0/96")
 _MAX_NEW_BITS: Final = 32
-"""The most that `cidrsubnets` extends a prefix by."""
+"""The maximum number of bits that `cidrsubnets` can add to a prefix."""
 
 
 def _host(prefix: str, number: Number) -> str | None:
@@ -41,7 +44,9 @@ def _subnets(prefix: str, *extensions: Number) -> list[str] | None:
     if network is None:
         return None
     if network.network_address.is_unspecified:
-        return None  # The engines find no room in "0.0.0.0/8".
+        # Leave the result unknown if the address is all zeros. The engines have a quirk here:
+        # `cidrsubnets("0.0.0.0/8", 4)` fails with "not enough remaining address space".
+        return None
     subnets = []
     offset = 0
     for new_bits in extensions:
@@ -69,13 +74,16 @@ def _subnet_at(network: IPv4Network | IPv6Network, new_bits: int, offset: int) -
 def _network(prefix: str) -> IPv4Network | IPv6Network | None:
     """Parses a prefix. Returns None unless Python is sure to read it as the engines do."""
     if not _PREFIX.fullmatch(prefix):
-        return None  # Only Python takes "10.0.0.0" and "10.0.0.0/255.0.0.0".
+        # Python accepts "10.0.0.0" and "10.0.0.0/255.0.0.0", but the engines don't.
+        return None
     try:
         network = ip_network(prefix, strict=False)
     except ValueError:
-        return None  # Only the engines take "010.0.0.0/8".
+        # The prefix may still be valid: the engines accept leading zeros, as in "010.0.0.0/8".
+        return None
     if isinstance(network, IPv6Network) and network.overlaps(_IPV4_MAPPED):
-        return None  # The engines treat "::ffff:10.0.0.0/104" as IPv4.
+        # Unlike Python, the engines treat an IPv4-mapped network such as "::ffff:10.0.0.0/104" as IPv4.
+        return None
     return network
 
 

@@ -1,7 +1,7 @@
 """Functions on strings and numbers.
 
-They take and return plain Python data. None means that the result isn't known here: what the engine does with unusual
-characters, for example. A ValueError is the function's failure.
+They take and return plain Python data. None means that the result is unknown, for example because the engine may treat
+unusual characters differently from Python. A ValueError means that the call fails.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ _MAX_TEXT: Final = 100_000
 
 
 def is_plain(text: str) -> bool:
-    """Returns whether each code point is a character of its own."""
+    """Returns whether each code point is surely a separate character (grapheme cluster) to the engine."""
     return "\r" not in text and max(text, default="") < "\u0300"
 
 
 def _plain(change: Callable[[str], str]) -> Callable[[str], str | None]:
-    """Returns a function that changes text character by character."""
+    """Wraps a string function, so that it returns None for Unicode text on which Python and the engine may disagree."""
 
     def changed(text: str) -> str | None:
         result = change(text)
@@ -64,7 +64,7 @@ def _replace(text: str, sought: str, new: str) -> str | None:
 
 
 def _format(template: str, *values: Any) -> str | None:
-    """Formats with `%s`, `%v` and `%d`, the last one also with leading zeros."""
+    """Implements `format` for the verbs `%s`, `%v`, `%d` and `%01d` to `%09d`. Returns None for any other verb."""
     parts = _VERB.split(template)
     verbs = [verb for verb in parts[1::2] if verb != "%%"]
     if len(verbs) != len(values) or any("%" in text for text in parts[::2]):
@@ -91,7 +91,7 @@ def _format_list(template: str, *values: Any) -> list[str] | None:
 
 
 def _formatted(verb: str, value: Any) -> str | None:
-    """Returns what `%s`, `%v` or `%03d` makes of a value, None for the cases that aren't evaluated."""
+    """Formats one value with a verb such as `%s` or `%03d`. Returns None if that combination isn't implemented."""
     if isinstance(value, str) and not verb.endswith("d"):
         return value
     if isinstance(value, bool) and verb == "%v":
@@ -101,7 +101,8 @@ def _formatted(verb: str, value: Any) -> str | None:
     if verb.endswith("d"):
         return format(value, verb[1:])  # Python reads `03d` as Go does.
     if verb != "%s" and abs(value) >= 10**6:
-        return None  # `%v` writes a million as `1e+06`.
+        # Leave large numbers unknown, because `%v` switches to exponent notation: a million is `1e+06`.
+        return None
     return str(value)
 
 
@@ -112,7 +113,7 @@ def _sum(numbers: list[Number]) -> Number | None:
 
 
 def _range(*numbers: Number) -> list[Number] | None:
-    """Returns the numbers from a start up or down to an end."""
+    """Implements `range(end)`, `range(start, end)` and `range(start, end, step)` for integers."""
     if not 1 <= len(numbers) <= 3 or not all(isinstance(number, int) for number in numbers):
         return None
     if len(numbers) == 1:
