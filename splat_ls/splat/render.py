@@ -1,4 +1,7 @@
-"""Renders the source and the steps of a traversal."""
+"""Renders the source and the steps of a traversal.
+
+"Bracket syntax" means `[*]` and `[0]`, as opposed to the legacy `.*` and `.0`.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ _TRIVIA: Final = re.compile(r"(?P<COMMENT>/\*.*?\*/|(?:\#|//)[^\r\n]*)|(?P<LINE_
 
 
 def bracketed_step(traversal: Traversal, text: str, index: int) -> str:
-    """Returns a step in today's spelling, with what's written between it and the step before."""
+    """Returns a step in bracket syntax, including the whitespace and comments before it."""
     step = traversal.steps[index]
     before = traversal.steps[index - 1].end if index else traversal.source.end
     gap = text[before : step.start]
@@ -43,12 +46,12 @@ def bracketed_step(traversal: Traversal, text: str, index: int) -> str:
 
 
 def bracketed_steps(traversal: Traversal, text: str, start: int = 0, end: int | None = None) -> str:
-    """Returns the steps `[start, end)` with `[*]` for each `.*`, whatever that means."""
+    """Returns the steps `[start, end)` in bracket syntax, even where replacing `.*` changes the meaning."""
     return "".join(bracketed_step(traversal, text, index) for index in range(len(traversal.steps))[start:end])
 
 
 def equivalent_steps(traversal: Traversal, text: str, start: int = 0, end: int | None = None) -> str:
-    """Returns the steps `[start, end)` in today's spelling, but for legacy splats that would mean something else."""
+    """Returns the steps `[start, end)` in bracket syntax, but keeps a `.*` where `[*]` would change the meaning."""
     if end is None:
         end = len(traversal.steps)
     written = ""
@@ -65,12 +68,12 @@ def equivalent_steps(traversal: Traversal, text: str, start: int = 0, end: int |
 
 
 def equivalent(traversal: Traversal, text: str) -> str:
-    """Returns a whole traversal in today's spelling, with the same exception."""
+    """Returns a whole traversal in bracket syntax, but keeps a `.*` where `[*]` would change the meaning."""
     return text[traversal.start : traversal.source.end] + equivalent_steps(traversal, text)
 
 
 def before_splat(source: Expression, text: str) -> str:
-    """Returns the text of an expression so that `[*]` can follow: in parentheses where it would bind otherwise."""
+    """Returns the code of `source`, in parentheses if a following `[*]` wouldn't apply to the whole expression."""
     written = text[source.start : source.end]
     takes_splat = isinstance(source, Traversal) and any(isinstance(step, FullSplatStep) for step in source.steps)
     is_heredoc = isinstance(source, Template) and source.heredoc is not None
@@ -80,7 +83,7 @@ def before_splat(source: Expression, text: str) -> str:
 
 
 def one_line(text: str) -> str:
-    """Returns code on one line, as people see it in a title or a hover: without comments, objects with commas."""
+    """Joins code into one line for a title or a hover. Comments at line ends are dropped, and objects get commas."""
     if "\n" not in text:
         return text.strip()
     text = f"({text}\n)"  # In parentheses, the only NEWLINE tokens are those between the items of objects.
@@ -108,13 +111,14 @@ def keeps_comments(old: str, new: str) -> bool:
 def _comments(text: str) -> Counter[str]:
     text = f"({text}\n)"
     tokens = list(tokens_with_trivia(text))
-    for splat in [token for token in tokens if token.type.endswith("SPLAT")]:  # `[ /* all */ * ]` is one token.
+    # Also look inside splat tokens, because the lexer reads `[ /* all */ * ]` as one token.
+    for splat in [token for token in tokens if token.type.endswith("SPLAT")]:
         tokens += _trivia(text, splat.start, splat.end)
     return Counter(token.text for token in tokens if token.type == "COMMENT")
 
 
 def tokens_with_trivia(text: str) -> Iterator[Token]:
-    """Yields the lexer's tokens, and a COMMENT or LINE_BREAK for each one that it skips between them."""
+    """Yields the lexer's tokens, plus a COMMENT or LINE_BREAK token for each comment or line break that it skips."""
     at = 0
     for token in lex(text, lenient=True):
         yield from _trivia(text, at, token.start)

@@ -34,6 +34,7 @@ def to_legacy(traversal: Traversal, text: str) -> str | None:
                 written += f".{number}"
             case _:
                 return None
-    if re.search(r"\.\d+\.(\d|[eE]-?\d)", written):  # The scanner would read both as one number.
+    # Give up if a dotted number would merge with the next step. The lexer reads the `0.1` of `x.*.0.1` as one number.
+    if re.search(r"\.\d+\.(\d|[eE]-?\d)", written):
         return None
     return text[traversal.start : traversal.steps[sites[0].marker].start] + written
