@@ -19,10 +19,13 @@ class Iteration(Record):
     """A `for`, a `dynamic` block or a block with `for_each`, as the code inside it sees it."""
 
     source: NodeContext
+    """The collection that's iterated over."""
     names: tuple[str, ...]
-    """The names that it binds: loop variables, an iterator, or `each`."""
+    """The names that the iteration binds: loop variables, an iterator, or `each`."""
     key_code: str | None
+    """The code for the current key, such as `k` or `each.key`. None for a `for` with only one variable."""
     element_code: str
+    """The code for the current element, such as `v` or `each.value`."""
 
     @property
     def is_block(self) -> bool:
@@ -46,7 +49,7 @@ def iterations(context: NodeContext) -> Iterator[Iteration]:
 
 
 def binding_iteration(context: NodeContext) -> Iteration | None:
-    """Returns the iteration that binds the name that a node starts with, such as the `each` of `each.value.id`."""
+    """Returns the iteration that binds a node's first name, such as the `each` of `each.value.id`."""
     match context.node:
         case Variable(name=name) | Traversal(source=Variable(name=name)):
             return next((iteration for iteration in iterations(context) if name in iteration.names), None)
@@ -59,12 +62,13 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Nod
     if placed is None or placed.attribute.value is None or not is_linted(declaration.path):
         return None
     if declaration.block.type == "locals":
-        placed = replace(placed, start=declaration.start)  # A fix can edit a local, so its position has to be right.
+        # `Declaration.placed` sets `start` to 0. A local needs its real offset, because a fix can edit it.
+        placed = replace(placed, start=declaration.start)
     return AttributeContext(module, placed).root.unwrapped
 
 
 def through_locals(context: NodeContext) -> NodeContext:
-    """Returns the expression that `local.x` stands for, like `definition`, but in its context."""
+    """Like `definition`, but for contexts: follows `local.x` to the expression that defines it."""
     context = context.unwrapped
     local = defining_local(context.module, context.node)
     if local is None:

@@ -1,4 +1,4 @@
-"""Recognizes a collection that's only there on a condition: `on ? x : {}`."""
+"""Recognizes a collection that a condition can replace with an empty one: `on ? x : {}`."""
 
 from __future__ import annotations
 

@@ -22,7 +22,7 @@ def is_own_block(context: NodeContext, node: Expression) -> bool:
 
 
 def self_reference_keys(context: NodeContext) -> Iterator[str | None]:
-    """Yields the index of each reference in a node to its own block: `[0]` for `x[0].id`, and None for `x[*].id`."""
+    """Yields the index of each reference in a node to the enclosing block: `[0]` for `x[0].id`, None for `x[*].id`."""
     for node, inner in context.attribute.nodes(Traversal):
         if not context.contains(inner):
             continue

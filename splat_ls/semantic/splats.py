@@ -14,14 +14,14 @@ from splat_ls.value.value import Nullness, Value
 
 
 class Splat(Record, dict=True):
-    """One splat in its context, whose node is the whole traversal."""
+    """One splat in its context. `context.node` is the whole traversal."""
 
     context: NodeContext
     site: SplatSite
 
     @cached_property
     def source_value(self) -> Value:
-        """The value left of the star; for a splat in a splat, that of any element."""
+        """The value left of the star. For a nested splat, the value covers every element of the outer splat."""
         if not self.site.outer and (inferred := self.context.attribute.inference.value_of(self.star)):
             return inferred
         return self.site.source_value(self.context.scope)
@@ -32,16 +32,16 @@ class Splat(Record, dict=True):
 
     @property
     def each_code(self) -> str:
-        """The steps that are applied to each element, in today's syntax."""
+        """The code of the steps that are applied to each element."""
         return self.steps_code(self.site.marker + 1, self.site.each_end)
 
     def steps_code(self, start: int, end: int | None = None) -> str:
-        """Returns a range of the traversal's steps, in today's syntax."""
+        """Returns the code of the steps `[start, end)`, with `.*` and `.0` in brackets where that means the same."""
         return equivalent_steps(self.site.traversal, self.context.source_text, start, end)
 
     @property
     def ends_in_untyped_index(self) -> bool:
-        """Whether it's like `x[*].id[0]`, where nothing tells if `id` can be indexed."""
+        """Whether the splat ends in an index on a value of unknown type, like `x[*].id[0]` with an untyped `id`."""
         steps = self.site.each_steps
         return bool(steps) and isinstance(steps[-1], IndexStep) and not self.context.value().each.type.kinds
 
@@ -56,7 +56,11 @@ class Splat(Record, dict=True):
 
     @property
     def may_be_of_map(self) -> bool:
-        """Whether the source can have any keys, so that only its value tells: `merge(var.untyped, var.more)[*].id`."""
+        """Whether the source can have arbitrary keys, so that it may be either a map or a single object.
+
+        An example is `merge(var.untyped, var.more)[*].id`. It's False if the splat reads a known attribute of the
+        source.
+        """
         source = self.source_value
         if not source.is_map or source.element is None or source.is_closed or source.resource_type:
             return False
@@ -76,7 +80,7 @@ class Splat(Record, dict=True):
 
     @property
     def span(self) -> Span:
-        """The span to underline: the `x.*.id` of `x.*.id[0]`, or just the star if that's on several lines."""
+        """The span to underline: the `x.*.id` of `x.*.id[0]`, or just the star if that code has several lines."""
         start = self.site.traversal.start
         end = self.site.traversal.steps[self.site.each_end - 1].end
         if "\n" in self.context.source_text[start:end]:
@@ -92,7 +96,7 @@ def splats(context: NodeContext) -> tuple[Splat, ...]:
 
 
 def plain_splat(context: NodeContext) -> Splat | None:
-    """Returns the splat whose result a node is: that of `x[*].id`, but not that of `x.*.id[0]`."""
+    """Returns a node's first splat if no step applies to its result. `x[*].id` qualifies, but `x.*.id[0]` doesn't."""
     found = splats(context)
     if found and not found[0].site.rest:
         return found[0]
@@ -100,7 +104,8 @@ def plain_splat(context: NodeContext) -> Splat | None:
 
 
 def evaluated_splats(attribute: AttributeContext) -> list[Splat]:
-    """Returns the splats of an attribute. Those in `depends_on` and the like aren't evaluated."""
+    """Returns the splats of an attribute, or nothing if the attribute holds addresses, as `depends_on` does."""
+    # The search for `*` is a fast path: many rules call this function, and few attributes have a splat.
     if "*" not in attribute.placed.attribute.text or attribute.takes_addresses:
-        return []  # Seven rules ask, and few attributes have a splat.
+        return []
     return [splat for _, context in attribute.nodes(Traversal) for splat in splats(context)]

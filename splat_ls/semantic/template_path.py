@@ -10,15 +10,15 @@ from splat_ls.syntax.nodes import Interpolation, Literal, Template, literal_text
 
 
 def template_at(path: NodeContext) -> TemplateFile | None:
-    """Returns the template that a path leads to. None unless the path is written out, and the file may be read."""
+    """Returns the template at a path. None if the path is computed, or if the file can't or mustn't be read."""
     written = _written_path(path, seen=())
     return path.module.template(written) if written else None
 
 
 def _written_path(path: NodeContext, seen: tuple[object, ...]) -> str | None:
-    """Returns a path from the module's folder: `./a.tftpl` for `"${path.module}/a.tftpl"`. Locals are followed.
+    """Returns a path relative to the module's folder: `./a.tftpl` for `"${path.module}/a.tftpl"`. Follows locals.
 
-    A module that's being checked counts as a root module, so `path.root` and `path.cwd` are its folder too.
+    The module is treated as a root module, so `path.root` and `path.cwd` are its folder too.
     """
     path = through_locals(path)
     if path.identity in seen:
