@@ -1,8 +1,10 @@
 """Converts between splats and `for` expressions without changing the value of the code around them.
 
-A splat of a list or set is a list, but a `for` is always a tuple. Where that shows, the conversion writes
-`tolist([for …])` or `flatten(x[*].a)`, or is refused. A source of unknown type is assumed to be a collection, and
-the fix's remark says so.
+A splat of a list or set is a list, but a `for` is always a tuple. Some operations, such as `==`, notice the difference.
+We call them observers, and `type_change.py` finds them. If there's an observer, the conversion keeps the old type with
+`tolist([for …])` or `flatten(x[*].a)`, or is refused.
+
+A source of unknown type is assumed to be a collection, and the fix's remark says so.
 """
 
 from __future__ import annotations
@@ -31,12 +33,13 @@ from splat_ls.value.value import Nullness, Value
 
 
 class Refusal(Record):
-    """The reason why an expression isn't converted. If it's a mistake, `repair` writes what was probably meant."""
+    """The reason why an expression isn't converted."""
 
     reason: str
     repair: Fix | None = None
+    """If the expression is a mistake, the fix that writes what the author probably meant."""
     is_only_comment: bool = False
-    """Whether the conversion would be plain and exact without a comment in the way."""
+    """Whether the only obstacle is a comment that would be lost, and the conversion would need no remark."""
 
 
 def convert_to_for(context: NodeContext, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
@@ -69,7 +72,7 @@ def convert_to_for(context: NodeContext, naming: Naming = Naming.LETTERS) -> Fix
 def convert_to_splat(context: NodeContext) -> Fix | Refusal | None:
     """Converts a `for` or a legacy splat to a full splat.
 
-    Returns None if the code doesn't have the form of one, and a refusal if it does, but the value could change.
+    Returns None if the code can't be written as a full splat, and a `Refusal` if it can but the value could change.
     """
     node = context.node
     if isinstance(node, For):
@@ -83,7 +86,7 @@ def convert_to_splat(context: NodeContext) -> Fix | Refusal | None:
 
 
 def convert_to_legacy(context: NodeContext) -> Fix | Refusal | None:
-    """Converts a full splat to a legacy splat. Returns None if none does the same."""
+    """Converts a full splat to a legacy splat. Returns None if there's no equivalent legacy splat."""
     if not isinstance(context.node, Traversal):
         return None
     new = to_legacy(context.node, context.source_text)
@@ -103,7 +106,8 @@ def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
     if new is None:
         return None
     if is_over_one_value(loop, context.scope):
-        # The loop fails, so the splat is a repair. In `try`, that would change the result.
+        # The loop fails, so the new code is a repair, not a conversion. Don't offer it in `try` or `can`, where
+        # removing the failure would change the result.
         repair = None if context.enclosing_try else replace_node(context, new)
         return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
     sources = [source.value() for source in loop_sources(context)]
@@ -113,11 +117,14 @@ def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
     if splat and _only_splat_fails(context, unwrap(splat)):
         return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
 
-    # A splat of a tuple is a tuple, and so is `values(object)[*]`.
+    # Each loop's result changes from a tuple to a list, unless its source is a tuple or an object.
+    # `tuple[*]` and `values(object)[*]` are tuples, too.
     changed_levels = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
     if observer := _observer(context, changed_levels):
+        # Keep the type with `flatten`, which turns a list of scalars into a tuple.
+        # For example, `[for o in x : o.name] == []` becomes `flatten(x[*].name) == []`.
         if context.value().each.type.kind in SCALARS:
-            return rewrite(context, f"flatten({new})", remark="stays a tuple")  # `[for o in x : o.name] == []`
+            return rewrite(context, f"flatten({new})", remark="stays a tuple")
         return _type_shows(observer)
     if all(source.is_collection for source in sources):
         return rewrite(context, new)
@@ -136,26 +143,32 @@ def _may_wrap_one_value(splat: Splat) -> bool:
     source = splat.source_value
     if source.is_null:
         return False  # `null[*]` becomes `[]`.
+    # A bare splat of an untyped value, like `var.untyped[*]`, has no other purpose than wrapping it.
     if splat.role is Role.UNKNOWN and not splat.site.each_steps:
-        return True  # `var.untyped[*]` has no other purpose.
+        return True
     match unwrap(splat.site.source):
         case Call(name="one"):
-            return True  # `one(x)[*]` allows for the null of an empty `x`.
+            # `one(x)` is a single value, or null if `x` is empty. The splat in `one(x)[*]` handles both.
+            return True
     return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
 
 
 def _needless_values(splat: Splat) -> Expression | None:
-    """Returns the `x` of `values(x)[*]`, if a `for` can do without the call."""
+    """Returns the `x` of `values(x)[*]` if a `for` can iterate over `x` directly, without the call."""
     context = splat.context
     map_ = map_in_values(splat.site)
     if map_ is None or not keeps_comments(splat.source_code, context.placed.text_of(map_)):
         return None
-    may_be_list = not context.value(map_).is_map  # `values` fails for a list, but a `for` doesn't.
+    # In `try` or `can`, keep the call if `x` may be a list: `values` fails for a list, but a `for` doesn't.
+    may_be_list = not context.value(map_).is_map
     return None if may_be_list and context.enclosing_try else map_
 
 
 def _outer_for(splat: Splat, naming: Naming) -> str | None:
-    """Writes only the first splat of a traversal as a `for`, in a form whose type no code can tell from the splat's."""
+    """Writes only the first splat of a traversal as a `for`, in a form that keeps the splat's type.
+
+    Usually that's `tolist([for …])`. Returns None if other code could still notice a difference.
+    """
     context = splat.context
     source = splat.source_value
     name = splat_variables(splat.site.traversal, context.scope.bound, naming)[0]
@@ -169,24 +182,35 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     loop = f"[for {name} in {collection} : {body}]"
     if _stays_tuple(splat):
         return loop + rest
+    # No `tolist` is needed if an index follows, as in `x.*.a[0]`, because only one element is used.
     if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):
-        return loop + rest  # `x.*.a[0]` takes one element, so the type of the list doesn't show.
+        return loop + rest
     if source.type.kind not in (Kind.LIST, Kind.SET):
         return None
+    # Give up in a test's `run` block. `tofu test` doesn't convert variables in assertions, so a variable that's
+    # declared as a list may be a tuple.
     if context.placed.blocks[0].type == "run":
-        return None  # `tofu test` doesn't convert variables in assertions, so a declared list may be a tuple there.
+        return None
+    # Give up if the source may be empty and other code depends on the element type, which `tolist([])` lacks.
+    # For example, `x[*].name == var.names` is true if both lists are empty, but would become false.
     if not source.length and find_observer(context, TypeChange(only_if_empty=True)):
-        return None  # `x[*].name == var.names` holds if both are empty, but `tolist([])` has no element type.
+        return None
     return f"tolist({loop}){rest}"
 
 
 def _stays_tuple(splat: Splat) -> bool:
-    """Returns whether both a splat and its `for` are tuples. The conditional that tests for null returns a list."""
+    """Returns whether both a splat and its `for` are tuples.
+
+    A single value that may be null doesn't qualify: it's converted to `x == null ? [] : [x]`, which is a list.
+    """
     return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
 
 
 def _observer(context: NodeContext, changed_levels: Sequence[bool]) -> str | None:
-    """Returns an operation that notices if nested lists change their type. The levels start with the outermost."""
+    """Returns the name of an operation that would notice the node's change between list and tuple, or None.
+
+    `changed_levels` says for each level of nested lists whether its type changes, starting with the outermost.
+    """
     depths = [depth for depth, is_changed in enumerate(changed_levels) if is_changed]
     if not depths:
         return None
@@ -198,7 +222,7 @@ def _type_shows(observer: str) -> Refusal:
 
 
 def loop_sources(context: NodeContext) -> Iterator[NodeContext]:
-    """Yields the source of a `for`, then those of the loops that are its whole body."""
+    """Yields the sources of directly nested loops: `x` and `o.nics` for `[for o in x : [for p in o.nics : p]]`."""
     while isinstance(loop := context.node, For):
         yield context.inside(loop.source)
         context = context.inside(unwrap(loop.body))
@@ -209,7 +233,10 @@ def _may_be_untyped_null(source: Value) -> bool:
 
 
 def _try_tells_apart(context: NodeContext, source: Value) -> bool:
-    """Returns whether the source may be a null, which makes a splat empty but makes `try` skip a `for`."""
+    """Returns whether an enclosing `try` or `can` may give different results for a splat and its `for`.
+
+    That happens if the source may be null or a single value: the splat returns a list, but the `for` fails.
+    """
     match context.enclosing_try:
         case None:
             return False
@@ -219,23 +246,27 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
 
 
 def _only_splat_fails(context: NodeContext, splat: Node) -> bool:
-    """Returns whether a splat may fail where its `for` works. The node of `context` is one of the two."""
+    """Returns whether `splat` may fail where its `for` works. `context.node` is either the splat or the `for`."""
     if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
         return True
     return bool(context.value(splat).error) and not context.value().error
 
 
 def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:
-    """Returns whether an inner splat may give results of different types, which the outer one can't put in a list."""
+    """Returns whether a nested splat's results may differ in type, so that the outer splat can't build a list."""
     if site.outer is None or site.outer.source_value(scope).type.kind is Kind.TUPLE:
         return False
     source = site.source_value(scope)
+    # The splat of a single value is a tuple, and a tuple's length is part of its type.
+    # For example, in `hosts[*].disk[*].size`, a null `disk` gives a shorter tuple than the other disks.
     if source.is_single or source.is_map:
-        return True  # In `hosts[*].disk[*].size`, a null `disk` gives a shorter tuple.
+        return True
     for position, step in enumerate(site.each_steps):
         if not isinstance(step, IndexStep):
             continue
         indexed = apply_steps(source.each, site.each_steps[:position], scope)
+        # In OpenTofu, indexing an object or tuple after a splat gives a different type if the source is empty.
+        # For example, the results of `hosts[*].nics[*]["ip"]` differ in type if `nics` is empty for one host.
         if indexed.type.kind not in (Kind.LIST, Kind.MAP):
-            return True  # In OpenTofu, `hosts[*].nics[*]["ip"]` has another type for an empty `nics`.
+            return True
     return False

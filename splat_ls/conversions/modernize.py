@@ -1,4 +1,4 @@
-"""Old idioms around splats, and how they're written today."""
+"""Rewrites old idioms around splats in modern syntax, such as `element(x.*.id, 0)` as `x[0].id`."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from splat_ls.value.value import Nullness
 
 
 def modern_idiom(context: NodeContext) -> str | None:
-    """Returns today's code for an old idiom. None for other nodes, or if the value could change."""
+    """Returns the modern code for an old idiom. None for other nodes, or if the value could change."""
     match context.node:
         case Call(name="element", arguments=(list_, Number(text="0"))):
             return _first(context, list_)
@@ -57,7 +57,10 @@ def _first(context: NodeContext, list_: Expression) -> str | None:
 
 
 def _with_own_index(context: NodeContext, list_: Expression) -> str | None:
-    """Returns `x[count.index].a` if the block around has the same `count`, so that `element` never wraps around."""
+    """Returns `x[count.index].a` for `element(x[*].a, count.index)`.
+
+    The enclosing block must have the same `count` as `x`, so that the index of `element` never wraps around.
+    """
     splat = _indexable_splat(context, list_)
     if splat is None or context.binds("count"):
         return None
@@ -94,25 +97,32 @@ def _only_or_empty(context: NodeContext, list_: Expression) -> str | None:
     if block is None or not is_switch(context.module, block):
         return None
     element = context.value(list_).each
+    # The elements must be strings, because `join("", x[*].port)` also converts a number to a string.
     if element.type.kind is not Kind.STRING:
-        return None  # `join("", x[*].port)` also converts the number to a string.
+        return None
+    # In `try` or `can`, the element must not be null, because `join` fails on null and the new code doesn't.
+    # For example, `try(join("", x[*].name), "none")` gives "none" for a null name.
     if context.enclosing_try and element.null is not Nullness.NEVER:
-        return None  # `try(join("", x[*].name), "none")` falls back if the name is null.
+        return None
     return f'try({_indexed(splat, "0")}, "")'
 
 
 def _indexable_splat(context: NodeContext, node: Expression) -> Splat | None:
-    """Returns the splat `x[*].a` that a node is, if `x[i].a` is surely the same as its element `i`."""
+    """Returns the splat if `node` is like `x[*].a`, and `x[i].a` is definitely the same as `(x[*].a)[i]`."""
     found = splats(context.inside(unwrap(node)))
     if len(found) != 1:
         return None
     splat = found[0]
+    # Only attributes may follow the star, because an index can fail for some of the elements.
+    # For example, `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` only reads the first element.
     if splat.site.rest or not all(isinstance(step, AttributeStep) for step in splat.site.each_steps):
-        return None  # `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` doesn't.
+        return None
     if splat.source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
         return None  # A set has no index.
+    # In `try` or `can`, the splat must work for every element, because the new code only reads one element.
+    # For example, `try(element(x[*].tags.env, 0), "")` falls back if any element lacks the tag.
     if context.enclosing_try and not never_fails(splat.source_value, splat.site.each_steps):
-        return None  # `try(element(x[*].tags.env, 0), "")` falls back if any element lacks the tag.
+        return None
     return splat
 
 

@@ -1,9 +1,14 @@
 """Finds the code that would notice if a list became a tuple, or a tuple a list.
 
-Most code doesn't. But a comparison includes the type, and conditionals and some functions convert their operands to
-one type. So the change is followed through the enclosing expressions, locals, loop variables and the variables of local
-modules. It isn't followed out of the module's outputs, or into remote modules, providers and template files.
-Nor is the type of the null that `one` returns for an empty list of strings, numbers or objects.
+Most code doesn't notice. But `==` compares types, and conditionals and some functions unify their operands, that is,
+convert them to one type. An operation whose result may change is called an observer.
+
+`find_observer` keeps a worklist of changed nodes. The code that uses such a node either observes the change, passes it
+on to its result, or is unaffected. For example, `[x]` passes a change to `x` on, one level deeper.
+
+A change is followed through enclosing expressions, locals, loop variables and the variables of local modules. It isn't
+followed out of the module's outputs, or into remote modules, providers and template files. The search also ignores the
+type of the null that `one` returns for an empty list of strings, numbers or objects.
 """
 
 from __future__ import annotations
@@ -34,7 +39,7 @@ _CONVERTING: Final = frozenset({"distinct", "setintersection", "setsubtract", "s
 """Functions that return the same kind of collection for any kind of argument."""
 
 _UNIFYING: Final = _CONVERTING | {"chunklist", "coalesce", "concat", "matchkeys"}
-"""Functions that convert their arguments, or the elements of those, to one type."""
+"""Functions that convert their arguments, or the elements of their arguments, to one type."""
 
 _ADDED_DEPTH: Final = {"element": -1, "one": -1, "chunklist": 1, "setproduct": 1}
 """How many more levels of lists a function's result has than its argument."""
@@ -43,20 +48,19 @@ _MAX_DEPTH: Final = 20
 
 
 class TypeChange(Record):
-    """A change to the type of a value. It reaches at most `depth` levels into the value: 0 leaves the elements alone.
-
-    `only_if_empty`: only the element type of an empty collection changes. `tolist([])` isn't a `list(string)`.
-    """
+    """A change to the type of a value."""
 
     depth: int = 0
+    """The deepest level whose type may change: 0 is the value itself, 1 its elements. Negative means no change."""
     only_if_empty: bool = False
+    """Whether only the element type of an empty collection changes, as from an empty `list(string)` to `tolist([])`."""
 
     def nested(self, levels: int) -> TypeChange:
         return replace(self, depth=self.depth + levels)
 
 
 _Effects: TypeAlias = Iterator[tuple[NodeContext, TypeChange] | str]
-"""The expressions whose type changes in turn, and the names of the operations whose result may change."""
+"""Each effect is either `(node, change)` for another node whose type changes, or the name of an observer."""
 
 
 def find_observer(context: NodeContext, change: TypeChange) -> str | None:
@@ -69,8 +73,9 @@ def find_observer(context: NodeContext, change: TypeChange) -> str | None:
         if key in seen or change.depth < 0 or _is_scalar(context.value()):
             continue
         seen.add(key)
+        # Assume an observer at the depth limit, because a cycle like `x = [a[*].id, local.x]` nests without end.
         if change.depth >= _MAX_DEPTH:
-            return "other code"  # `x = [a[*].id, local.x]` would nest without end.
+            return "other code"
         for effect in _effects(context.outer, change):
             if isinstance(effect, str):
                 return effect
@@ -125,12 +130,15 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # Only the elements can differ. Scalars don't, but `flatten([on ? x[*].id : null])` keeps the null list.
+        # The result stays a tuple, so only a change to its elements is passed on, and scalars can't change.
+        # Nulls are an exception: `flatten([on ? x[*].id : null])` keeps a null that has the type of the list.
         has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
         if change.depth > 0 and not has_only_scalars:
             yield result, change
     elif name == "one" and _may_be_splatted(result):
-        yield "`one`"  # The null that it returns for an empty list has a type, so a splat of it fails.
+        # For an empty list, `one` returns a null of the element type. That type decides whether a splat of the null
+        # fails.
+        yield "`one`"
     elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
         yield f"`{name}`"
     elif name in _CONVERTING:
@@ -140,7 +148,7 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
 
 
 def _argument_values(context: NodeContext, call: Call) -> list[Value]:
-    """Returns the value of each argument; for one with `...`, that of any of its elements."""
+    """Returns the value of each argument. An argument with `...` gives one value that covers all of its elements."""
     values = [context.value(argument) for argument in call.arguments]
     if call.expand:
         values[-1] = values[-1].each
@@ -148,8 +156,9 @@ def _argument_values(context: NodeContext, call: Call) -> list[Value]:
 
 
 def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
-    """Returns the values that a call unifies. `concat([names, ports]...)` has several, which may differ in type."""
-    # The last value stands for any expanded element, so it's listed twice to be compared with itself.
+    """Returns the values that a call unifies."""
+    # An expanded argument holds several operands, which may differ in type: `concat([names, ports]...)`.
+    # The last value covers all of them, so it's listed twice to be compared with itself.
     return [*values, values[-1]] if call.expand else list(values)
 
 
@@ -179,10 +188,13 @@ def _lookup_effects(argument: NodeContext, call: Call, change: TypeChange) -> _E
 def _conversion_effects(result: NodeContext, name: str, change: TypeChange) -> _Effects:
     """Follows a change into a function such as `toset`, which treats a list and a tuple alike."""
     if change.depth == 0:
+        # The result only changes if it may be empty, because an empty tuple has no element type.
+        # For example, `toset([])` isn't a `set(string)`.
         if not result.value().length:
-            yield result, TypeChange(only_if_empty=True)  # `toset([])` isn't a `set(string)`.
+            yield result, TypeChange(only_if_empty=True)
     elif change.only_if_empty:
-        yield f"`{name}`"  # It can fail to unify an untyped empty list with a list of collections.
+        # The function is an observer, because it can fail to unify an untyped empty list with a list of collections.
+        yield f"`{name}`"
     else:
         yield result, change
 
@@ -197,7 +209,7 @@ def _returns_tuple_anyway(argument: NodeContext, call: Call) -> bool:
 
 
 def _may_be_splatted(context: NodeContext) -> bool:
-    """Returns whether a node is the source of a splat, or a list that may become one elsewhere."""
+    """Returns whether a node is the source of a splat, or is a list that other code might apply a splat to."""
     if context.value().is_sequence:
         return True
     return context.consumer is not None and bool(splats(context.outer.parent))
@@ -205,7 +217,8 @@ def _may_be_splatted(context: NodeContext) -> bool:
 
 def _has_fixed_type(function: str) -> bool:
     if function == "templatefile":
-        return True  # We don't read templates, and take the result for a string.
+        # Changes aren't followed into templates, so assume that the result is a string.
+        return True
     known = signature(function)
     return known is not None and known.result.is_exact
 
@@ -213,7 +226,8 @@ def _has_fixed_type(function: str) -> bool:
 def _attribute_effects(context: NodeContext, change: TypeChange) -> _Effects:
     """Yields the effects of a change to an attribute's whole value.
 
-    A reference reaches that value after some steps, such as the `.x` of `local.x`, so the change is nested as deep.
+    `_after_steps` expects the change to a reference's root, so each step from the root to the value adds a level. For
+    example, a change to `local.x` at depth 0 is a change to `local` at depth 1.
     """
     module = context.module
     name = context.placed.attribute.name
@@ -225,25 +239,33 @@ def _attribute_effects(context: NodeContext, change: TypeChange) -> _Effects:
             for use in iterator_uses(context):
                 yield use, change
         case "module", _, _:
-            if not expectation(module, context.placed).type.is_exact:  # A declared type converts both alike.
+            # An exact `type` on the child's variable stops the change, because the argument is converted to that type.
+            if not expectation(module, context.placed).type.is_exact:
                 yield from _after_steps(readers_in_child(context.attribute), change.nested(1))
         case "resource", ("terraform_data", _), "triggers_replace":
-            yield "`triggers_replace`"  # Another type replaces the resource.
+            # Changing the type of `triggers_replace` would replace the resource.
+            yield "`triggers_replace`"
         case "resource", ("terraform_data", label), "input":
             has_key = block.attribute("count") or block.attribute("for_each")
-            steps = 3 if has_key else 2  # `.a[0].output` or `.a.output`
+            # Readers get the `input` back as `terraform_data.a[0].output` or `terraform_data.a.output`.
+            steps = 3 if has_key else 2
             yield from _after_steps(readers(module, f"terraform_data.{label}"), change.nested(steps))
 
 
 def _after_steps(traversals: Iterable[NodeContext], change: TypeChange) -> _Effects:
-    """Yields the change to each traversal, given the change to its root. A splat passes it on."""
+    """Yields the change to each traversal's result, given the change to its root.
+
+    Each step before the first splat removes a level from the change. A splat passes the remaining change on.
+    """
     for context in traversals:
         assert isinstance(context.node, Traversal)
         found = splats(context)
         steps_before_splat = found[0].site.marker if found else len(context.node.steps)
         remaining = change.nested(-steps_before_splat)
+        # Skip a traversal that reads below the changed levels. For example, `[for h in x : h.disk][0][*]` only reads an
+        # element of the loop's result, and elements keep their type.
         if remaining.depth < 0:
-            continue  # `[for h in x : h.disk][0][*]` only reads an element, which keeps its type.
+            continue
         if any(not splat.site.each_steps and not splat.source_value.is_sequence for splat in found):
             remaining = remaining.nested(1)  # `object[*]` wraps its source in a list.
         yield context, remaining
@@ -254,7 +276,8 @@ def _affects_equality(change: TypeChange, other: Value) -> bool:
     if change.depth < 0 or _is_scalar(other):
         return False
     if change == TypeChange(only_if_empty=True):
-        # No empty list equals `tolist(["a"])` or `[]`, whatever its element type.
+        # The element type only matters if `other` may be an empty list, too. Whatever its element type, an empty list
+        # never equals `tolist(["a"])` or the tuple `[]`.
         return not other.length and other.type.kind is not Kind.TUPLE
     return True
 
@@ -263,29 +286,34 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
+        # Numbers and strings unify to strings, so an empty list of numbers can safely lose its element type.
+        # For example, `concat(x[*].port, var.names)` is a list of strings either way.
         if elements == {Kind.NUMBER, Kind.STRING}:
-            return False  # `concat(x[*].port, var.names)` has strings, with or without the numbers.
+            return False
     return not _are_uniform([operand.type for operand in operands])
 
 
 def _are_uniform(types: Sequence[Type]) -> bool:
     """Returns whether unifying types converts nothing but tuples to lists and objects to maps."""
     typed = [type_ for type_ in types if type_.kind is not Kind.UNTYPED]
+    # Without types, there's nothing to convert. This happens for the elements of two empty tuples.
     if not typed:
-        return True  # The elements of `[]` and `[]`.
+        return True
     kinds = {kind for type_ in typed for kind in type_.kinds or [Kind.UNKNOWN]}
     names = typed[0].shape
     if kinds == {Kind.OBJECT} and names and all(type_.shape == names for type_ in typed):
-        # Objects with the same attributes stay objects, so `{ a = 1, b = "x" }` keeps its number.
+        # Objects with the same attribute names are unified one attribute at a time. They don't become maps, so the
+        # number in `{ a = 1, b = "x" }` isn't converted to a string.
         by_attribute = zip(*map(_member_types, typed), strict=True)
         return all(map(_are_uniform, by_attribute))
     if kinds <= {Kind.LIST, Kind.TUPLE} or kinds <= {Kind.MAP, Kind.OBJECT} or kinds == {Kind.SET}:
-        # In `on ? x[*].name : ["a"]`, it's the elements that have to agree.
+        # Collections of the same sort are uniform if their members are, like the strings in `on ? x[*].name : ["a"]`.
         return _are_uniform([member for type_ in typed for member in _member_types(type_)])
     if len(kinds) == 1 and kinds <= SCALARS:
         return True
     nonempty = [type_ for type_ in typed if type_.members != ()]
-    return len(nonempty) <= 1  # In `on ? x : []`, only the `[]` is converted.
+    # Otherwise, at most one operand may be nonempty. For example, `on ? x : []` only converts the `[]`.
+    return len(nonempty) <= 1
 
 
 def _member_types(type_: Type) -> tuple[Type, ...]:
