@@ -1,1 +1,1 @@
-"""Editor features: code actions, hovers and completions. They ask for a finding's `topics`, not for its rule."""
+"""Editor features: code actions, hovers and completions. They depend on a finding's `topics`, not on its rule."""

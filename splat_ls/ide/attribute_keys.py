@@ -1,7 +1,11 @@
 """Follows an attribute backward, to the keys, types and outputs that define it.
 
-A lookup is an expression and a path into its value, and leads to further lookups: `each.value.zone` to `for_each` with
-`(ANY, "zone")`, and a `for` there to its body with `("zone",)`.
+The search keeps a worklist of lookups. A lookup is an expression and a path into its value. Tracing a lookup yields
+definitions or further lookups. For example, with `for_each = { for h in var.hosts : h.name => { zone = h.az } }`:
+
+1. `each.value.zone` leads to the `for_each`, with the path `(ANY, "zone")`.
+2. The `for` leads to its body, with the path `("zone",)`.
+3. The body is an object with the key `zone`, which is the definition.
 """
 
 from __future__ import annotations
@@ -30,7 +34,7 @@ from splat_ls.syntax.nodes import (
 from splat_ls.text.record import Record
 
 _MAX_LOOKUPS: Final = 5_000
-"""In a cycle of locals, paths can grow forever."""
+"""Ends the search in a cycle of locals, where paths can grow forever."""
 
 
 class Key(Record):
@@ -54,7 +58,10 @@ _Results: TypeAlias = Iterator[Key | Output | _Lookup]
 
 
 def defining_keys(start: NodeContext, path: ValuePath) -> list[Key | Output]:
-    """Returns the keys and outputs that define the end of a path into a node's value. Providers have none."""
+    """Returns the keys and outputs that define the last name of `path`, a path into the value of `start`.
+
+    The result is empty for an attribute that a provider defines.
+    """
     found: list[Key | Output] = []
     waiting = [_Lookup(start, path)]
     seen = set()
@@ -88,7 +95,9 @@ def _trace(context: NodeContext, path: ValuePath) -> _Results:
                 yield _Lookup(lookup.context, (ANY, *lookup.path)) if is_expanded else lookup
         case Traversal():
             inner = path_through(node.steps, path)
-            if inner[-1] == path[-1]:  # `hosts[*].name` is a list, so it has no `.zone`.
+            # Continue only if the path still ends in the wanted name. `path_through` drops a name that is read from a
+            # list. For example, the list `hosts[*].name` has no attribute `zone`.
+            if inner[-1] == path[-1]:
                 yield _Lookup(context.inside(node.source), inner)
         case Variable():
             yield from _trace_name(context, node.name, path)
@@ -111,11 +120,14 @@ def _trace_loop(context: NodeContext, loop: For, path: ValuePath) -> _Results:
         yield _Lookup(body, in_element(path))
     elif rest := in_entry(path):
         if isinstance(loop.body, Variable) and loop.body.name == loop.value_name and _keeps_keys(loop):
-            yield _Lookup(context.inside(loop.source), path)  # It only filters, so the key still tells which member.
+            # A loop that keeps both keys and values only filters, so the same path applies to its source.
+            yield _Lookup(context.inside(loop.source), path)
         else:
             yield _Lookup(body, in_element(rest) if loop.grouping else rest)
     elif _keeps_keys(loop):
-        yield _Lookup(context.inside(loop.source), path)  # `{ for k, v in host : k => v if v != null }`
+        # The path ends at a key that the loop copies, so the source defines the key:
+        # `{ for k, v in host : k => v if v != null }`.
+        yield _Lookup(context.inside(loop.source), path)
 
 
 def _keeps_keys(loop: For) -> bool:
@@ -159,13 +171,14 @@ def _trace_function(context: NodeContext, call: Call, path: ValuePath) -> list[_
         case name, _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             if has_trait(name, Trait.PICKS_ARGUMENT) or not context.value().is_sequence:
                 return [_Lookup(argument, path) for argument in arguments]
-            if element:  # Positions may change, and `values` takes a map.
+            # Look in every member of the arguments: the function may move elements, and `values` reads a map.
+            if element:
                 return [_Lookup(argument, (ANY, *element)) for argument in arguments]
     return []
 
 
 def _not_overridden(merged: list[NodeContext], name: str | int | Wildcard) -> list[NodeContext]:
-    """Returns the arguments of `merge` from the last one that spells out a key."""
+    """Returns the arguments of `merge`, starting at the last object literal that has the key `name`."""
     for position, argument in reversed(list(enumerate(merged))):
         if isinstance(argument.node, Object) and any(key_name(item) == name for item in argument.node.items):
             return merged[position:]
@@ -185,8 +198,10 @@ def _trace_name(context: NodeContext, root: str, path: ValuePath) -> _Results:
 
     module = context.module
     declaration = module.declaration(f"{root}.{name}")
+    # References in a `variable` block aren't followed. The engine refuses `default = var.x`, and following it could
+    # recurse forever.
     if declaration is None or not rest or context.placed.blocks[-1].type == "variable":
-        return  # The engine refuses `default = var.x`, which could be a cycle.
+        return
     if root == "local" and (value := argument_context(module, declaration, "value")):
         yield _Lookup(value, rest)
     elif root == "var":

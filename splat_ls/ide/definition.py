@@ -17,13 +17,14 @@ from splat_ls.text.span import Offset, Span
 
 
 def definitions(tree: Tree, module: Module, offset: Offset) -> list[tuple[str, Span]]:
-    """Returns the path and span of each place that defines the name at `offset`, in the order of the files."""
+    """Returns `(path, span)` for each definition of the name at `offset`, sorted by path."""
     for section_start, context in contexts_at(tree, module, Span(offset, offset)):
         if isinstance(context.node, Variable) and not is_bare_key(context):
             return _loop_variable(context, context.node.name)
         step = context.node
+        # Skip a step if the cursor is just before its dot, because the cursor then belongs to the previous name.
         if not isinstance(step, AttributeStep) or offset == section_start + context.span().start:
-            continue  # Before its dot, the cursor is at the end of the previous name.
+            continue
         reference = context.parent
         assert isinstance(reference.node, Traversal)
         steps = reference.node.steps[: reference.node.steps.index(step) + 1]
@@ -35,7 +36,7 @@ def definitions(tree: Tree, module: Module, offset: Offset) -> list[tuple[str, S
 
 
 def _loop_variable(use: NodeContext, name: str) -> list[tuple[str, Span]]:
-    """Returns the place after `for` where the innermost loop that binds a name declares it."""
+    """Returns the location where the innermost loop that binds `name` declares it, or an empty list."""
     for loop in reversed(use.enclosing_loops):
         for variable in declared_variables(use, loop):
             if variable.name == name and (location := locate_node(use.module, use.placed, variable)):

@@ -41,18 +41,22 @@ def inlay_hint(module: Module, section_start: Offset, placed: PlacedAttribute) -
     label = _label(AttributeContext.of(module, placed).root.unwrapped)
     if label is None:
         return None
-    return InlayHint(section_start + placed.span(value).end, label)  # That's before a trailing comment.
+    # The hint goes right after the value, before any trailing comment.
+    return InlayHint(section_start + placed.span(value).end, label)
 
 
 def _label(root: NodeContext) -> str | None:
     """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
     if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
         return None
+    # A conditional here usually just turns the block on or off, so its value is of no interest:
+    # `for_each = var.on ? [1] : []`.
     if root.is_dynamic_for_each and isinstance(root.node, Conditional):
-        return None  # The `[1]` of `for_each = var.on ? [1] : []` isn't meant as a value.
+        return None
     for_any_caller = common_value(root)
     if _outline(root, for_any_caller):
-        # The value leaves out the instances that fail, as `each.value.size` does if one element has no `size`.
+        # Show no hint if any instance fails, because `for_any_caller` only covers the instances that work.
+        # For example, `each.value.size` fails for an element that has no `size`.
         return None if Plans(root).failing else _listed(root, [for_any_caller])
 
     plans = Plans(root).without_placeholders()
@@ -61,12 +65,15 @@ def _label(root: NodeContext) -> str | None:
     label = _listed(root, plans.values)
     if label is None or plans.reads_tfvars:
         return label
+    # A plain variable gets no hint from its default. In a shared module, most lines are like `size = var.size`, and
+    # their hints would only repeat the defaults.
     if _is_plain_variable(root):
-        return None  # In a shared module, most lines are like `size = var.size`, and would only repeat the defaults.
+        return None
     if not plans.is_by_default:
         return label
+    # Hide values that are empty or null by default, because they only say that a feature is off.
     if all(value.is_null or value.length == 0 for value in plans.values):
-        return None  # `[]` or null only says that a feature is off by default.
+        return None
     return f"{label} by default"
 
 
@@ -91,7 +98,7 @@ def _listed(root: NodeContext, values: Sequence[Value]) -> str | None:
 
 
 def _outline(root: NodeContext, value: Value) -> Outline | None:
-    """Returns what a hint shows of one value, None if any of that is unknown or secret."""
+    """Returns the keys or the value that a hint shows for `value`. None if any shown part is unknown or secret."""
     if _shows_keys(root):
         return keys_outline(value)
     return value_outline(value) if value.is_wholly_known else None

@@ -1,4 +1,9 @@
-"""Updates every reference to a block after it has gained or lost `count`, `for_each` or `enabled`."""
+"""Updates every reference to a block after it has gained or lost `count`, `for_each` or `enabled`.
+
+`broken_references` checks the block, its dependents and the test files, and picks a fix for each finding about the
+block. It also looks for silent changes: references that still work, but now mean something else. For example, the `i`
+in `for i, o in aws_instance.web` was a position with `count`, and is a key with `for_each`.
+"""
 
 from __future__ import annotations
 
@@ -33,12 +38,14 @@ from splat_ls.value.type import Kind
 
 
 class References(Record):
-    """The broken references to a block: how many there are, and the fixes of those for which one fits, by file."""
+    """The broken references to the block at `address`."""
 
     address: str
     total: int
     fixed: int
+    """How many of the `total` references the edits repair."""
     edits: Mapping[str, tuple[TextEdit, ...]]
+    """The edits, by file path."""
 
     @property
     def title(self) -> str:
@@ -47,7 +54,7 @@ class References(Record):
 
     @property
     def outcome(self) -> str | None:
-        """What the author has to know after the update, if its title gave no numbers."""
+        """The message to show after an update that was resolved late, and so had no counts in its title."""
         if not self.fixed:
             return f"No reference to `{self.address}` can be updated automatically."
         if self.fixed == self.total:
@@ -59,19 +66,19 @@ class References(Record):
 def reminder(address: str) -> str | None:
     """Returns what the author still has to do once the references to a block are updated."""
     if address.startswith(("data.", "ephemeral.")):
-        return None  # These have no state to move.
-    # Editors may only show the first 50 characters.
+        return None  # Data sources and ephemeral resources have no state to move.
+    # The warning comes first, because editors may only show the first 50 characters.
     return f"To avoid being destroyed, instances need `moved` blocks if the keys of `{address}` have changed."
 
 
 def reported_references(findings: Iterable[Finding], address: str) -> list[Fix | None]:
-    """Returns the likely repair, or None, of each reference to a block among a file's findings."""
+    """Returns an entry for each broken reference to a block in `findings`: its likely fix, or None if it has none."""
     uses = (use for finding in findings for use in (finding, *finding.other_uses))
     return [_repair(use) for use in uses if _is_about(use, address)]
 
 
 def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -> References:
-    """Returns the references to a block that lack a key, have a wrong one, or take the block for a list.
+    """Returns the references to a block that lack a key, have a wrong key, or treat the block as a list.
 
     `tests` are the test files of the module, by path.
     """
@@ -92,7 +99,8 @@ def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -
         shown = in_file(unsuppressed([(start, finding) for finding in found], module.files[path], RULES))
         fixes[path] += map(_repair, shown)
         silent += [(path, fix and fix.shifted(start)) for fix in _silent_changes(attribute, address, found)]
-    if any(fixes.values()):  # Without findings, nothing says that the block ever had `count`.
+    # Only include silent changes if there are findings. Without findings, nothing shows that the block had `count`.
+    if any(fixes.values()):
         for path, fix in silent:
             fixes[path].append(fix)
 
@@ -104,7 +112,7 @@ def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -
 
 
 def has_invalid_for_each(module: Module, address: str) -> bool:
-    """Returns whether a block's `for_each` gives no keys yet, so that nobody can tell what its references need."""
+    """Returns whether a block's `for_each` is still invalid, so that the keys for its references are unknown."""
     for _, _, placed in _own_attributes(module, address):
         if repetition_of(placed) is not Repetition.FOR_EACH:
             continue
@@ -118,7 +126,7 @@ def has_invalid_for_each(module: Module, address: str) -> bool:
 
 
 def _own_attributes(module: Module, address: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
-    """Yields the attributes of the block itself, which may still use `count.index`."""
+    """Yields `(path, section_start, attribute)` for the block's attributes, which may still use `count.index`."""
     block = module.declaration(address)
     if block and (tree := module.files.get(block.path)):
         for placed in block.section.attributes():
@@ -134,8 +142,9 @@ def _is_about(finding: Finding, address: str) -> bool:
 def _repair(finding: Finding) -> Fix | None:
     """Returns the fix that updates a reference, None if the author has to choose."""
     for fix in finding.fixes[:2]:
+        # Prefer a fix that keeps the order that the instances had with `count`. `values` would sort them by key.
         if fix.keeps_order and fix.applicability is Applicability.UPDATE:
-            return fix  # Since `count` was just replaced, that's better than `values`.
+            return fix
     if finding.best_fix or not finding.fixes:
         return finding.best_fix
     if any(fix.applicability is Applicability.ALTERNATIVE for fix in finding.fixes):
@@ -145,7 +154,10 @@ def _repair(finding: Finding) -> Fix | None:
 
 
 def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[Finding]) -> Iterator[Fix | None]:
-    """Yields a fix, or None, for each reference to the whole block that has no finding, but meant a list."""
+    """Yields a fix for each reference to the whole block that has no finding, but was written for a list.
+
+    Yields None instead if the reference needs the old order of the instances, and that order is unknown.
+    """
     for node, context in attribute.nodes(Traversal):
         block = whole_block(context, node)
         if block is None or block.address != address or not _meant_list(context, block):
@@ -157,7 +169,7 @@ def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[F
             (fixes,) = valid_fixes(attribute, [violation], RULES)
             yield from fixes
         elif _needs_order(context, block):
-            yield None  # The order is unknown.
+            yield None
 
 
 def _needs_order(context: NodeContext, block: Declaration) -> bool:
@@ -168,7 +180,10 @@ def _needs_order(context: NodeContext, block: Declaration) -> bool:
 
 
 def _is_passed_on_as_list(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether a block reaches a loop or a position indirectly: `[for o in try(x, []) : …]`."""
+    """Returns whether a block passes through another expression, and is then iterated or indexed as a list.
+
+    For example, the block `x` passes through `try` in `[for o in try(x, []) : …]`.
+    """
     if not is_kept_by_consumer(context.outer):
         return False
     for use in final_uses(context):
@@ -185,17 +200,19 @@ def _is_passed_on_as_list(context: NodeContext, block: Declaration) -> bool:
 
 
 def _meant_list(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether a reference to a whole block has another meaning than it had with `count`."""
+    """Returns whether a reference to a whole block now means something different than it did with `count`."""
     match context.consumer:
         case Binary(left=Keyword()) | Binary(right=Keyword()) | Traversal():
-            return False  # A test for null, or an attribute.
+            # A test for null or an access to an attribute doesn't treat the block as a list.
+            return False
         case None if context.placed.blocks[0].type == "locals":
             return False  # The readers of the local are updated instead.
     if block.repetition is not Repetition.FOR_EACH:
         return block.repetition is Repetition.ENABLED
     match context.consuming_loop:
         case For(key_name=None, braces=True):
-            return False  # A map has no order.
+            # A loop that builds a map doesn't depend on the order of the instances.
+            return False
         case For(key_name=None) | TemplateFor(key_name=None):
             return not has_sorted_keys(context.module, block)
         case For(key_name=str(key)) | TemplateFor(key_name=str(key)):
@@ -207,11 +224,12 @@ def _meant_list(context: NodeContext, block: Declaration) -> bool:
 
 
 def _expects_positions(loop: NodeContext, key: str, block: Declaration) -> bool:
-    """Returns whether `for key, o in block` is written for a list. `for name, o in x : name => …` isn't."""
+    """Returns whether `for key, o in block` was written for a list. `for name, o in x : name => …` wasn't."""
     if key in (*COUNTERS, "pos", "position"):
         return True
     uses = list(variable_uses(loop, key))
-    if not uses:  # `[for _, o in x : o.id]` only depends on the order.
+    # If the key is unused, as in `[for _, o in x : o.id]`, the loop is only affected by a change of order.
+    if not uses:
         return not loop.value().is_map and not has_sorted_keys(loop.module, block)
     return any(is_used_as_number(use) for use in uses)
 

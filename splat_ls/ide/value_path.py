@@ -1,4 +1,4 @@
-"""Paths into a value, whose steps may stand for any member: `(ANY, "zone")` is the `zone` of any element."""
+"""Paths into a value, which may contain wildcards: `(ANY, "zone")` is the `zone` of any element."""
 
 from __future__ import annotations
 
@@ -13,18 +13,21 @@ from splat_ls.syntax.nodes import FullSplatStep, LegacySplatStep, Step, legacy_e
 
 class Wildcard(Enum):
     ANY = "any member of a list or map"
-    SPLAT = "any element of a list, or else the value itself"
-    FLATTEN = "any element of lists that are nested to any depth, or else the value itself"
+    SPLAT = "any element of a list, or the value itself if it isn't a list"
+    FLATTEN = "any element of lists that are nested to any depth, or the value itself if it isn't a list"
 
 
 ANY: Final = Wildcard.ANY
 
 ValuePath: TypeAlias = tuple[str | int | Wildcard, ...]
-"""It ends with a name. An empty one leads nowhere."""
+"""The keys, positions and wildcards that lead to a name, which is the last item. An empty path matches nothing."""
 
 
 def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:
-    """Returns the path into the source of some steps, given the one into their result."""
+    """Converts a path into the result of `steps` to a path into their source.
+
+    For example, the steps `.disks[0]` and the path `("size",)` give `("disks", 0, "size")`.
+    """
     if not steps:
         return path
     first, *others = steps
@@ -41,19 +44,19 @@ def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:
 
 
 def in_element(path: ValuePath) -> ValuePath:
-    """Returns the path into an element, given the one into its list."""
+    """Converts a path into a list to a path into its element. The result is empty if `path` starts with a name."""
     if not path or isinstance(path[0], str):
         return ()
     return path if path[0] is Wildcard.FLATTEN else path[1:]
 
 
 def from_key(path: ValuePath) -> ValuePath:
-    """Returns a path as it applies to a map or object, where it starts with a key."""
+    """Drops leading `SPLAT` and `FLATTEN` wildcards, because on a map or object they match the value itself."""
     while path and path[0] in (Wildcard.SPLAT, Wildcard.FLATTEN):
         path = path[1:]
     return path
 
 
 def in_entry(path: ValuePath) -> ValuePath:
-    """Returns the path into a member, given the one into its map or object."""
+    """Converts a path into a map or object to a path into its member."""
     return from_key(path)[1:]

@@ -30,7 +30,7 @@ _RESULTS: Final = {
 
 
 def is_in_pipeline(context: NodeContext, call: Call) -> bool:
-    """Returns whether a splat or `for` is among a call's arguments, at any depth, or goes over its result."""
+    """Returns whether a splat or `for` is among a call's arguments, at any depth, or iterates over its result."""
     if any(isinstance(node, For) or has_splat(node) for node in walk(call)):
         return True
     match context.consumer:
@@ -42,10 +42,12 @@ def is_in_pipeline(context: NodeContext, call: Call) -> bool:
 
 
 def call_sentence(context: NodeContext, call: Call) -> str:
-    """Returns what a function gives if it doesn't fail. It's empty for functions whose type says enough."""
+    """Describes the result of a call, assuming that it doesn't fail. Returns "" if the type says enough."""
     arguments = [context.inside(argument).unwrapped for argument in call.arguments]
+    # Say nothing if an argument is the splat of a map, because the usual sentence would mislead.
+    # For example, "the only element" of `one(map[*])` is the whole map.
     if any(splat.role is Role.MAP for argument in arguments for splat in splats(argument)):
-        return ""  # The only element of `one(map[*])` is the map, which no reader would expect.
+        return ""
     match call.name, arguments:
         case "merge", [maps] if call.expand:
             sentence = merged_sentence(maps) or "One map with the entries of all maps in the list"
@@ -95,7 +97,7 @@ def _flatten(list_: NodeContext) -> str:
 
 
 def _has_at_most_one(list_: NodeContext) -> bool:
-    """Returns whether a splat or `for` goes over a switch, or a splat over one value."""
+    """Returns whether a splat or `for` is over a block with at most one instance, or a splat is of a single value."""
     if isinstance(list_.node, For):
         return elements(list_, list_.node.source).is_switch
     splat = plain_splat(list_)

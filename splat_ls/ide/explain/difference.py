@@ -1,4 +1,9 @@
-"""Cuts the long values in a table, and keeps the way to what differs: `{ workers = { max_count = 5, … }, … }`."""
+"""Shortens the long values in a table, keeping the parts that differ: `{ workers = { max_count = 5, … }, … }`.
+
+Each value is a row. The entries that have the same name or position in the rows form a column. `cut_rows` first keeps
+the columns that tell rows apart, and shortens their contents recursively. Other columns, called fillers, get any room
+that's left. A long string is cut down to the words around its first difference.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +20,14 @@ _Key: TypeAlias = str | int
 """The name of an attribute, or the position of an element."""
 
 _WORD: Final = re.compile(r"\\.|[^\W_]+|.")
-"""A part of a string that's better not cut: an escape, or a run of letters and digits."""
+"""A part of a string that shouldn't be split: an escape, a run of letters and digits, or any other character."""
 _MIN_WIDTH: Final = len('"…a word…"')
 _MIN_ROOM: Final = 30
-"""The least room that a second cut entry needs. In less, it would be mostly `…`."""
+"""The minimum width of a shortened entry, other than a row's first. A narrower entry would be mostly `…`."""
 _MIN_FILLER_ROOM: Final = 60
-"""The least room for a cut entry that tells no rows apart. Less room is better spent on whole entries."""
+"""The minimum width of a shortened filler. With less room, a filler is only kept if it fits whole."""
 _WIDENING: Final = 8
-"""How many characters are added at a time, until equal lines differ."""
+"""How many characters `distinct_lines` adds to the width at each attempt to make equal lines differ."""
 
 
 def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
@@ -33,7 +38,7 @@ def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
         for texts in _same_lines(lines):
             wider = cut_rows(by_text, room)
             lines |= {text: wider[text] for text in texts}
-    # As a last resort, rows that still look the same show other entries than the rest of the table.
+    # As a last resort, treat rows that still look the same as a separate table, so that they can keep other entries.
     for _ in outlines:
         for texts in _same_lines(lines):
             lines |= cut_rows({text: by_text[text] for text in texts}, 2 * width)
@@ -43,8 +48,8 @@ def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
 def cut_rows(rows: Mapping[str, Outline], width: int) -> dict[str, Outline]:
     """Cuts each row to `width` characters. The keys of `rows` only identify the rows.
 
-    An entry is kept in all rows that have it, or in none. Otherwise, dev could show `web` and prod `worker`, and the
-    reader would compare the two.
+    An entry is kept in all rows that have it, or in none. Otherwise, one row could show the entry `web` and the next
+    row the entry `worker`, and the user would compare unrelated values.
     """
     groups = {row: outline for row, outline in rows.items() if isinstance(outline, Group)}
     kept = _kept_entries(groups, width)
@@ -60,18 +65,21 @@ def cut_rows(rows: Mapping[str, Outline], width: int) -> dict[str, Outline]:
 
 
 def _same_lines(lines: Mapping[str, Outline]) -> list[list[str]]:
-    """Returns the groups of texts that are cut to the same line."""
+    """Returns the groups of rows that look the same when cut. `lines` maps a row's full text to its cut outline."""
     repeated = [line for line, count in Counter(map(str, lines.values())).items() if count > 1]
     return [[text for text in lines if str(lines[text]) == line] for line in repeated]
 
 
 def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Key, Outline]]:
-    """Returns the entries that fit into each row: first those that tell the rows apart, then more that vary."""
+    """Returns the entries to keep in each row. Entries that tell rows apart are chosen first, and then fillers."""
     kept: dict[str, dict[_Key, Outline]] = {row: {} for row in groups}
     columns = _varying_columns(groups)
 
     def keep(key: _Key, least_room: int) -> bool:
-        """Adds an entry to the rows that have it, if it fits whole or gets `least_room`. Returns whether it did."""
+        """Adds the entry `key` to the rows that have it, and returns whether there was room.
+
+        The entry has to fit whole, or have at least `least_room` characters for a shortened form.
+        """
         column = columns[key]
         room = width - max(len(str(_only(groups[row], {**kept[row], key: ""}))) for row in column)
         if room < least_room and any(len(str(content)) > room for content in column.values()):
@@ -89,7 +97,8 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
             fillers.append(key)  # The entry distinguishes no more rows than the kept entries do.
         elif keep(key, least_room=_MIN_WIDTH if is_first else _MIN_ROOM):
             alike = still_alike
-    full_rows: set[str] = set()  # Trying every element of a long list would take most of a second.
+    # A row is full as soon as one filler doesn't fit. Trying every element of a long list would take most of a second.
+    full_rows: set[str] = set()
     for key in fillers:
         if full_rows.isdisjoint(columns[key]) and not keep(key, least_room=_MIN_FILLER_ROOM):
             full_rows.update(columns[key])
@@ -97,10 +106,12 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
 
 
 def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outline]]:
-    """Returns the positions or names at which the rows differ, each with its content in the rows that have it.
+    """Returns `{key: {row: content}}` for the positions or names at which the rows differ, most useful first.
 
-    Attributes that all rows have come first, and among those the short ones with many values.
-    The equal entries follow if a row has no others. Otherwise, dev would be `{ … }` if prod only adds an entry.
+    Keys that all rows have come first. Ties go to early positions, or to short attributes with many distinct values.
+
+    If a row has no differing entry, the equal columns are added at the end. Otherwise, that row would be shown as
+    `{ … }` when another row only adds an entry.
     """
     columns: dict[_Key, dict[str, Outline]] = {}
     for row, group in groups.items():
@@ -114,7 +125,8 @@ def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outlin
         if isinstance(key, int):
             return missing, key
         width = max(map(len, texts[key]))
-        return missing, width / len(texts[key])  # `size = 5` tells as many rows apart as a long `description`.
+        # Prefer the attribute with the least width per distinct value, such as `size = 5` over a long `description`.
+        return missing, width / len(texts[key])
 
     keys = sorted(varying, key=rank)
     if any(group.contents.keys().isdisjoint(varying) for group in groups.values()):
@@ -123,7 +135,7 @@ def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outlin
 
 
 def _only(group: Group, kept: Mapping[_Key, Outline]) -> Group:
-    """Returns a group with only some entries. Since positions matter in a list, each gap there gets a `…`."""
+    """Returns a group with only the `kept` entries. In a list, each gap gets a `…`, because positions matter."""
     entries = []
     for key in sorted(kept):
         if isinstance(key, int) and key > 0 and key - 1 not in kept:
@@ -135,7 +147,7 @@ def _only(group: Group, kept: Mapping[_Key, Outline]) -> Group:
 
 
 def _excerpt(string: str, rows: Sequence[Outline], width: int) -> str:
-    """Returns the words around the place where a string differs from the most similar one: `"…/prod/index.html"`."""
+    """Cuts `string` to the words around its first difference from the most similar row: `"…/prod/index.html"`."""
     text = string[1:-1]
     room = width - len('"……"')
     others = [row[1:] for row in rows if isinstance(row, str) and row != string]

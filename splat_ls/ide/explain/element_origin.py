@@ -10,7 +10,7 @@ from splat_ls.syntax.nodes import Call, Conditional, For, Object, Tuple, Variabl
 
 
 def element_origin(collection: NodeContext) -> str | None:
-    """Says what a loop variable or `each.value` is: ``each element of `var.disks` ``. None if there's no telling."""
+    """Describes a loop variable or `each.value`: ``each element of `var.disks` ``. None if no source can be quoted."""
     origin = _origin(collection)
     match origin.node:
         case For(source=source, body=body, grouping=False):
@@ -19,8 +19,9 @@ def element_origin(collection: NodeContext) -> str | None:
     if element := only_element(origin):
         code = quoted_code(element)
         return f"the only element, {code}" if code else None
+    # Say "an element" instead of "each element", because the code between `origin` and `collection` may filter.
     if origin is not collection:
-        return _an_element_of(origin)  # Not "each": some may be left out.
+        return _an_element_of(origin)
     return each_element_of(origin) if quoted_code(origin) else None
 
 
@@ -49,15 +50,18 @@ def _an_element_of(collection: NodeContext) -> str | None:
 
 
 def _origin(collection: NodeContext) -> NodeContext:
-    """Returns the innermost expression that has all elements of a collection."""
+    """Returns the expression that supplies a collection's elements, looking through filters and conversions."""
     match collection.node:
         case Conditional() if (branch := nonempty_branch(collection)) is not collection:
             return _origin(branch)
         case Call(name=name, arguments=(list_,), expand=False) if has_trait(name, Trait.CONVERTS):
             return _origin(collection.inside(list_).unwrapped)
         case Call(name=name, arguments=(first, fallback)) if has_trait(name, Trait.PICKS_ARGUMENT):
+            # An empty fallback adds no elements: `try(var.vm.disks, [])`.
             if is_empty_collection(collection.module, fallback):
-                return _origin(collection.inside(first).unwrapped)  # `try(var.vm.disks, [])`
+                return _origin(collection.inside(first).unwrapped)
         case For(body=Variable(name=name), grouping=False) as loop if name == loop.value_name:
-            return _origin(collection.inside(loop.source).unwrapped)  # `{ for disk in var.disks : disk.name => disk }`
+            # A loop whose body is its value variable keeps the elements:
+            # `{ for disk in var.disks : disk.name => disk }`.
+            return _origin(collection.inside(loop.source).unwrapped)
     return collection

@@ -1,4 +1,8 @@
-"""Explains an expression by its values; a splat, a `for` or a function around one also in words and in other code."""
+"""Builds the explanation of an expression.
+
+Any expression is explained by its values. A splat or `for` also gets a sentence and equivalent code, and a function
+call around a splat or `for` gets a sentence.
+"""
 
 from __future__ import annotations
 
@@ -21,17 +25,16 @@ from splat_ls.value.value import Nullness
 
 
 class Explanation(Record):
-    """The content of a hover, or of `explain`.
-
-    `sentence` has code in backticks, and may be empty. For a mistake, `equivalent` is what a legacy splat really means,
-    and `repair` is what was probably meant.
-    """
+    """The content of a hover, or the output of `splat-ls explain`."""
 
     sentence: str = ""
+    """A description with code in backticks. It may be empty."""
     equivalent: str | None = None
+    """Other code with the same meaning. For a mistake, this is the `for` that shows what a legacy splat really does."""
     shape: Shape = field(default_factory=Shape)
     is_mistake: bool = False
     repair: str | None = None
+    """For a mistake, the code that the author probably meant."""
 
     @classmethod
     def of_mistake(cls, mistake: Mistake) -> Explanation:
@@ -43,15 +46,16 @@ class Explanation(Record):
 
 
 def explain(context: NodeContext) -> Explanation:
-    """Returns the mistake or the meaning of a splat, a `for` or a function around one. Other nodes only get values."""
+    """Explains a splat, a `for` or a call around them, or describes its mistake. Other nodes only get their values."""
     explanation = meaning(context)
     if explanation is None:
         return Explanation(shape=values_of(context))
     if mistake := find_mistake(context):
         return Explanation.of_mistake(mistake)
     shape = shape_of(context)
+    # Omit a type like `list(any)`, because it adds nothing to the sentence.
     if explanation.sentence and is_untyped(context.value()) and not shape.is_type_by_default:
-        shape = replace(shape, type=None)  # The sentence says as much.
+        shape = replace(shape, type=None)
     if explanation.equivalent and (assumptions := _assumptions(context, explanation.equivalent)):
         caveat = f"The code below does the same if {' and '.join(assumptions)}"
         explanation = replace(explanation, sentence=". ".join(filter(None, (explanation.sentence, caveat))))
@@ -59,15 +63,20 @@ def explain(context: NodeContext) -> Explanation:
 
 
 def meaning(context: NodeContext) -> Explanation | None:
-    """Returns the sentence and the equivalent for a splat, a `for` or a function around one that doesn't fail."""
+    """Returns the sentence and the equivalent code for a splat, a `for` or a call around them. None for other nodes.
+
+    This assumes that the node doesn't fail.
+    """
     match node := context.node:
         case Traversal() if found := splats(context):
             for splat in found:
                 if splat.role is Role.MAP:
                     return _wrapped_map(splat)
             sentence = ". ".join(filter(None, (splat_sentence(found), find_caveat(context))))
+            # Show no equivalent for `var.untyped[*]`. Its purpose is to wrap a value that isn't a list, which a `for`
+            # can't do.
             if any(splat.role is Role.UNKNOWN and not splat.site.each_steps for splat in found):
-                return Explanation(sentence)  # A `for` fails just where `var.untyped[*]` is needed.
+                return Explanation(sentence)
             return Explanation(sentence, equivalent=to_for(node, context.source_text, context.scope))
         case For():
             return Explanation(loop_sentence(context, node), equivalent=equivalent_splat(context, node))
@@ -82,17 +91,20 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
     if code is None:
         return None
     splat = parse_expression(code)
+    # A splat that fails isn't equivalent. For example, `hosts[*].disk[*].size` fails if only some disks are null, but
+    # its loop works.
     if splat and context.value(splat).error:
-        return None  # Unlike its loop, `hosts[*].disk[*].size` fails if only some disks are null.
+        return None
+    # Also reject a splat that fails in the plan, where an untyped source turns out to be a map.
     if splat and context.in_plan.value(splat).error and context.in_plan.value(loop.source).is_map:
-        return None  # `var.subnets` has no type, but its default is a map.
+        return None
     return code
 
 
 def _assumptions(loop: NodeContext, splat: str) -> list[str]:
     """Returns what the splat of a `for` assumes about sources without a type, such as "`var.jobs` is a list".
 
-    A `for` takes both lists and maps, but `var.jobs[*].id` needs a list, and `values(var.jobs)[*].id` a map.
+    A `for` accepts both lists and maps, but `var.jobs[*].id` needs a list, and `values(var.jobs)[*].id` needs a map.
     """
     assumptions = []
     for depth, source in enumerate(loop_sources(loop)):

@@ -14,7 +14,7 @@ from splat_ls.value.outline import lay_out
 _WIDTH: Final = 76
 _HEIGHT: Final = 24
 _POPUP_HEIGHT: Final = 10
-"""The lines of code that VS Code shows under a label without scrolling. A gap takes half a line."""
+"""How many lines of code VS Code shows under a label without scrolling. A paragraph break uses half a line."""
 _MIN_TABLE_HEIGHT: Final = 4
 _BLOCK_FRAME: Final = 3
 """The lines around a block: its label and two fences."""
@@ -34,7 +34,7 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
         page.paragraphs.append(page.block(visible(one_line(explanation.repair))))
     planned = shape.planned
     if planned and planned.only_cell is None:
-        # The table comes first, so that only the type can be out of sight.
+        # The table comes before the type, so that the table is visible without scrolling.
         height = max(page.visible_room, _MIN_TABLE_HEIGHT)
         table = "\n".join(table_lines(planned.listings, planned.skipped, width=_WIDTH, height=height))
         page.paragraphs.append(f"{planned.label}:\n{page.block(table)}")
@@ -44,7 +44,8 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
         return page.text
 
     if shape.type and not _is_type_evident(shape):
-        value_lines = 2 if shape.value or planned else 0  # At least a paragraph of one line.
+        # Reserve two lines for the value: a blank line and one line of text.
+        value_lines = 2 if shape.value or planned else 0
         page.add(_type_label(shape), shape.type, height=page.room - value_lines)
     height = page.room if page.paragraphs else page.visible_room
     if shape.value:
@@ -55,7 +56,7 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
 
 
 def _first_paragraph(explanation: Explanation) -> str:
-    """Returns the sentence. That of a mistake also introduces the code after it."""
+    """Returns the sentence. For a mistake, adds the words that introduce the following code."""
     if explanation.is_mistake and explanation.equivalent:
         return f"{explanation.sentence}. It means:"
     if explanation.repair:
@@ -70,7 +71,7 @@ def _type_label(shape: Shape) -> str:
 
 
 def _is_type_evident(shape: Shape) -> bool:
-    """Returns whether the value is shown whole, like `["a", "b"]`, but not `[(object({ … }))]`."""
+    """Returns whether the type is obvious because the whole value is shown: `["a", "b"]`, not `[(object({ … }))]`."""
     if shape.value is None or "set(" in str(shape.type):  # A set's value looks like a list.
         return False
     code = str(shape.value)

@@ -15,7 +15,10 @@ from splat_ls.syntax.nodes import Call, For, Template, Traversal, Variable
 
 
 def key_sentence(collection: NodeContext) -> str | None:
-    """Returns ``The key: `host.name`, for each element of `var.hosts` ``. None unless one loop builds all keys."""
+    """Returns a sentence like ``The key: `host.name`, for each element of `var.hosts` ``.
+
+    Returns None unless a single loop builds all keys.
+    """
     loop = _building_loop(collection)
     if loop is None:
         return None
@@ -53,7 +56,7 @@ def _building_loop(collection: NodeContext, seen: frozenset[Hashable] = frozense
 
 
 def _innermost_loop(nested: NodeContext) -> NodeContext | None:
-    """Returns the loop for single keys in `[for … : [for … : "key"]]` or `[for … : { for … }]`."""
+    """Returns the inner loop, which builds the individual keys: `[for … : [for … : "key"]]`, `[for … : { for … }]`."""
     nested = nonempty_branch(nested)
     match nested.node:
         case For(braces=False, body=body) if not nested.value(body).is_primitive:
@@ -66,7 +69,10 @@ def _innermost_loop(nested: NodeContext) -> NodeContext | None:
 
 
 def _template_of(key: NodeContext) -> str | None:
-    """Returns the `"${name}-${zone}"` that's behind `subnet.key`, if that's its only definition."""
+    """Returns the quoted string template that defines the attribute in `key`, if there's exactly one definition.
+
+    For example, `subnet.key` may be defined by `key = "${name}-${zone}"` in the loop that builds the subnets.
+    """
     if not isinstance(key.node, Traversal):
         return None
     match defining_keys(key.inside(key.node.source), path_through(key.node.steps, ())):

@@ -18,7 +18,7 @@ from splat_ls.value.value import Tristate
 class _Loop(Record):
     node: For | TemplateFor
     condition: Expression | None
-    """Its `if`, unless the hovered node is a part of that."""
+    """The loop's `if` condition. None if there's no condition, or if the hovered node is inside it."""
 
 
 class LoopsRead(Record):
@@ -26,11 +26,15 @@ class LoopsRead(Record):
 
     loops: tuple[_Loop, ...]
     code: Tuple
-    """The node, and the sources and conditions of these loops."""
+    """A synthetic tuple of all code that the value depends on: the node, and the loops' sources and conditions."""
 
 
 def loops_read(context: NodeContext) -> LoopsRead:
-    """Leaves out the loops that only repeat a value, like the outer one of `[for a in x : [for b in y : b]]`."""
+    """Returns the enclosing loops whose variables a node depends on.
+
+    Other loops only repeat the same value. For example, the body `b` of `[for a in x : [for b in y : b]]` doesn't
+    depend on the outer loop.
+    """
     node = context.expression
     loops = []
     code = [node]
@@ -51,7 +55,7 @@ def known_iterations(
 ) -> Iterator[tuple[InstanceKeys, Scope]]:
     """Yields the keys and the scope of each iteration, until `state` has spent the budget.
 
-    If the members of a source are unknown or secret, one iteration without a key covers all.
+    A loop whose members are unknown or secret has a single iteration, which covers all members and adds no key.
     """
     if not loops:
         yield (), scope
@@ -71,6 +75,9 @@ def known_iterations(
 
 
 def _is_dropped(condition: Expression, scope: Scope, state: EvalState) -> bool:
-    """Returns whether an `if` is false. The rows that `if name == var.secret` leaves would give the secret away."""
+    """Returns whether a loop's `if` is definitely false, so that the iteration gets no row.
+
+    A secret condition never drops a row. With `if name == var.secret`, the remaining rows would reveal the secret.
+    """
     truth = state.value(condition, scope)
     return has_truth(truth, False) is Tristate.YES and not truth.is_secret

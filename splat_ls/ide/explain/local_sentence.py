@@ -18,11 +18,11 @@ from splat_ls.value.type import Kind
 _A_LIST: Final = re.compile(r"^(A|One) list\b")
 _A_SET: Final = re.compile(r"^A set\b")
 _MAX_DEFINITION: Final = 120
-"""Longer code would push the type out of sight."""
+"""The maximum length of a local's code in a hover. Longer code would push the type out of sight."""
 
 
 def local_sentence(definition: NodeContext) -> str:
-    """Describes the loop or splat that builds a local. It's empty if there's none, or if it fails."""
+    """Describes the loop or splat that builds a local. Returns "" for other code, and for code with a mistake."""
     if _calls_sensitive(definition):
         return ""
     sentence = _contents(definition)
@@ -31,7 +31,8 @@ def local_sentence(definition: NodeContext) -> str:
 
 def definition_code(definition: NodeContext) -> str | None:
     """Returns a local's code, None if it's long or may spell out a secret."""
-    if _calls_sensitive(definition) or "<<" in definition.text:  # A heredoc needs its lines.
+    # A heredoc is left out, because it can't be written on one line.
+    if _calls_sensitive(definition) or "<<" in definition.text:
         return None
     return definition.one_line_of() if quoted_code(definition, max_length=_MAX_DEFINITION) else None
 

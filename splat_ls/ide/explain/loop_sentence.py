@@ -1,4 +1,8 @@
-"""Describes a `for`. A sentence starts with what the loop returns, and is empty if it would say nothing."""
+"""Describes a `for` in one sentence, such as ``A list with the `ip` of each host, where `host.public` ``.
+
+A sentence starts with the kind of result. Then come the body (`_results`), the elements (`_each`) and the condition
+(`_filter`). Directly nested loops share one sentence. The sentence is empty if there's nothing useful to say.
+"""
 
 from __future__ import annotations
 
@@ -50,16 +54,20 @@ class _Loop(Record, dict=True):
 
     @cached_property
     def own_noun(self) -> str | None:
-        """The author's word for an element, as in `for host in x` or `for ssh_key in var.keys`, or else "instance".
+        """The noun for an element, taken from the loop variable: "host" for `for host in x`.
 
-        The source's name alone doesn't tell: each element of `local.group_labels` may be a whole map of labels.
+        If the variable isn't a noun, the result is "instance" for the instances of a block, and None otherwise. The
+        source's name alone isn't reliable: each element of `local.group_labels` may be a whole map of labels.
         """
         name = self.node.value_name
         singular = element_noun(self.node.source, self.context.scope.bound)
+        # Expand an abbreviation of the source's name: `for dest in var.destinations` gives "destination".
         if singular and len(name) > 2 and singular.startswith(name):
-            return _as_words(singular)  # `for dest in var.destinations`
+            return _as_words(singular)
+        # Use a name that looks like a noun (`subnet`, but not `v` or `item`), or that matches the source
+        # (`for vm in var.vms`).
         if _is_noun(name) or name.rpartition("_")[2] == singular:
-            return _as_words(name)  # `subnet` and `vm` in `var.vms`, but not `v` or `item`.
+            return _as_words(name)
         if elements(self.context, self.node.source).name == "instance":
             return "instance"
         return None
@@ -70,7 +78,7 @@ class _Loop(Record, dict=True):
 
     @property
     def each(self) -> str:
-        """`each host`, `each of the 3 instances`, or ``each element of `var.iam` ``."""
+        """The phrase for the elements: `each host`, `each of the 3 instances`, or ``each element of `var.iam` ``."""
         found = elements(self.context, self.node.source)
         if self.own_noun == found.name and self.node.condition is None:
             return found.each
@@ -82,14 +90,17 @@ class _Loop(Record, dict=True):
         return value_noun(self.body) == "value" and not self.part(self.node.body) and not _body_code(self)
 
     def path_to(self, node: Expression) -> str | None:
-        """Returns the steps from the element to a node: `.id` for `o.id`, nothing for `o`, None for other code."""
+        """Returns the steps from the value variable `o` to `node`: ".id" for `o.id`, "" for `o`, and otherwise None."""
         path = steps_from(unwrap(node), self.node, self.context.source_text)
         if path == "[*]":
             return None  # `o[*]` wraps the element, and reads no part of it.
         return path
 
     def part(self, node: Expression) -> str | None:
-        """Names the part of an element that a node is: `` `id` `` for `v.id`, `key` for `k`. None for other code."""
+        """Names the part of an element that `node` reads, or returns None for other code.
+
+        In `for k, v in x`, the node `v.id` gives "`id`", and `k` gives a noun such as "key".
+        """
         if self.is_key_variable(node):
             return self.key_noun
         path = self.path_to(node)
@@ -104,7 +115,7 @@ class _Loop(Record, dict=True):
 
 
 def loop_sentence(context: NodeContext, node: For) -> str:
-    """Returns what a `for` gives if it doesn't fail."""
+    """Describes the result of a `for`, assuming that it doesn't fail."""
     loop = _Loop(context, node)
     found = elements(context, node.source)
     if found.count == 0:
@@ -123,8 +134,9 @@ def flattened_sentence(argument: NodeContext) -> str | None:
         return None
     innermost = loops[-1]
     result = innermost.body.value()
+    # Give up if the body may be a list. It would be flattened too, so there wouldn't be one result per element.
     if not (result.is_primitive or result.is_map):
-        return None  # If the body is a list, it's flattened as well, so there isn't one result for each element.
+        return None
     if innermost.path_to(innermost.node.body) is not None:
         return f"One list with {_results(loops)}{_filter(loops)}"
     return f"One {value_noun(innermost.body)} for {_each(loops)}{_filter(loops)}"
@@ -139,7 +151,7 @@ def merged_sentence(argument: NodeContext) -> str | None:
 
 
 def entries_phrase(context: NodeContext, node: For) -> str:
-    """Says what a loop has a result for: ``each host, keyed by its `name`, if `host.public` ``."""
+    """Describes a loop's elements, keys and condition: ``each host, keyed by its `name`, if `host.public` ``."""
     loop = _Loop(context, node)
     phrase = loop.each + _keyed_by(loop)
     if node.condition is None:
@@ -176,8 +188,9 @@ def _map_sentence(loop: _Loop, key: Expression) -> str:
     keeps_values = loop.path_to(loop.node.body) == ""
     if keeps_keys and keeps_values and condition:
         return f"A map with {_subset(loop, condition, noun='entries')}"
+    # Say nothing if the key is too long to quote, because "A map with each host" alone doesn't help.
     if keeps_values and not _keyed_by(loop):
-        return ""  # If the key is too long to quote, only "A map with each host" is left.
+        return ""
     return f"A map {_mapping(loop, key)}{_filter([loop])}"
 
 
@@ -195,7 +208,7 @@ def _mapping(loop: _Loop, key: Expression) -> str:
 
 
 def _keyed_by(loop: _Loop) -> str:
-    """Returns the clause about the keys that a loop gives its results, if it has any that are short enough."""
+    """Returns a clause like ``, keyed by its `name` ``. Returns "" if the loop has no key that can be quoted."""
     key = loop.node.key
     if key is None:
         return ""
@@ -253,18 +266,22 @@ def _each(loops: Sequence[_Loop]) -> str:
     phrase = loops[-1].each
     for inner, outer in pairwise(reversed(loops)):
         if not reads_loop(inner.node.source, outer.node):
-            phrase += f" and {outer.each}"  # `for zone in var.zones : [for host in var.hosts : …]`
+            # Independent loops are joined with "and": `for zone in var.zones : [for host in var.hosts : …]`.
+            phrase += f" and {outer.each}"
         elif inner.own_noun:
             phrase += f" of {_each_owner(outer)}"
         else:
-            phrase += f", for {_each_owner(outer)}"  # A second "of" would seem to be about the inner source.
+            # Without a noun, the phrase is like "each element of `o.nics`". Continue with "for", because a second "of"
+            # would seem to describe `o.nics`.
+            phrase += f", for {_each_owner(outer)}"
     return phrase
 
 
 def _each_owner(outer: _Loop) -> str:
     key = outer.node.key_name
+    # If the value variable gives no noun, use the key variable: `for role, members in var.iam` gives "each role".
     if key and _is_noun(key) and not outer.own_noun:
-        return f"each {_as_words(key)}"  # `for role, members in var.iam : [for member in members : …]`
+        return f"each {_as_words(key)}"
     return outer.each
 
 
@@ -278,8 +295,9 @@ def _filter(loops: Sequence[_Loop]) -> str:
     outermost = loops[0]
     condition = conditions[0]
     code = outermost.code(condition)
+    # A condition that ignores the loop variables keeps all elements or none: `for k, v in x : k => v if var.create`.
     if condition is outermost.node.condition and not reads_loop(condition, outermost.node):
-        return f". Empty if {code or 'the condition'} is false"  # `for k, v in x : k => v if var.create`
+        return f". Empty if {code or 'the condition'} is false"
     return f", where {code}" if code else _FILTERED
 
 
@@ -289,9 +307,9 @@ def _has_empty_branch(loops: Sequence[_Loop]) -> bool:
 
 
 def _nested_loops(context: NodeContext, through: str | None = None) -> list[_Loop]:
-    """Returns the loop that a node is, and those that are its body in turn, down to the first one that makes a map.
+    """Returns the directly nested loops that start at a node, outermost first. A loop that builds a map is the last.
 
-    It looks into `on ? [for …] : []`, and into calls of the function `through`.
+    The search looks into `on ? [for …] : []`, and into calls to the function named `through`.
     """
     match node := context.node:
         case For(braces=True):
@@ -308,8 +326,9 @@ def _body_code(loop: _Loop) -> str | None:
     """Returns a body that's short enough to quote. An object isn't quoted, since the type lists its attributes."""
     if isinstance(loop.body.node, Object):
         return None
+    # Allow longer code if the body's type is unknown, because the only alternative is to call it "a value".
     if value_noun(loop.body) == "value":
-        return quoted_code(loop.body)  # Without a type, even a longer `lookup(o, "size", var.defaults.size)` helps.
+        return quoted_code(loop.body)
     return loop.code(loop.node.body)
 
 

@@ -1,4 +1,8 @@
-"""Finds what's wrong with a node, so that a hover agrees with the findings next to it."""
+"""Finds what's wrong with a node, so that a hover agrees with the findings next to it.
+
+The node's attribute is checked with the default settings, and the first finding about the node is reworded for the
+hover. If the node fails without a finding, the failure itself is described.
+"""
 
 from __future__ import annotations
 
@@ -42,15 +46,15 @@ class Mistake(Record):
 
     sentence: str
     meaning: str | None = None
-    """What a legacy splat really means."""
+    """For a legacy splat, the `for` that shows what the splat really does."""
     repair: str | None = None
-    """What was probably meant."""
+    """The code that the author probably meant."""
     finding: Finding | None = None
-    """The warning or error that reports it."""
+    """The warning or error that reports the mistake."""
 
 
 def find_mistake(context: NodeContext) -> Mistake | None:
-    """Returns the first mistake in a node, in the first environment or in one where it fails."""
+    """Returns the first mistake in a node. Tries the first environment, then each environment where the node fails."""
     if mistake := _undeclared_name(context):
         return mistake
     environments = context.module.environments
@@ -65,7 +69,7 @@ def find_mistake(context: NodeContext) -> Mistake | None:
 
 
 def find_for_each_mistake(for_each: NodeContext) -> Mistake | None:
-    """Returns the mistake in `for_each = ["a"]`, where the expression is fine but can't give instances."""
+    """Returns the mistake in a `for_each` that evaluates but can't create instances, like `for_each = ["a"]`."""
     for_each = first_environment(for_each)
     for finding in _findings(for_each):
         if Topic.INSTANCES in finding.topics:
@@ -74,9 +78,10 @@ def find_for_each_mistake(for_each: NodeContext) -> Mistake | None:
 
 
 def find_caveat(context: NodeContext) -> str | None:
-    """Returns the sentence that says with which inputs a splat or `x[0]` fails."""
+    """Returns a sentence about the inputs that make a splat or `x[0]` fail, like "Fails when `var.disks` is null"."""
     for splat in splats(first_environment(context)):
-        if may_splat_null(splat):  # This holds for each use of `var.disks`, though only the first has a finding.
+        # Test the splat instead of looking for a finding, because only the first use of a null variable has a finding.
+        if may_splat_null(splat):
             return f"Fails when {as_code(splat.source_text)} is null"
     if reference := block_reference(context):
         for finding in _findings(first_environment(context)):
@@ -86,11 +91,11 @@ def find_caveat(context: NodeContext) -> str | None:
 
 
 def failures_in(context: NodeContext) -> list[FailureSite]:
-    """Returns the failures of a node and its parts, but not those of its use."""
+    """Returns the failures in a node and its descendants, except for mismatches with the attribute's expected type."""
     node = context.node
     failures = context.attribute.inference.failures
     if context.guard.reach is Tristate.NO and isinstance(node, Expression):
-        # The attribute's inference skips unreachable code: `false ? x[*].nmae : []`.
+        # Infer an unreachable node separately, because the attribute's inference skips it: `false ? x[*].nmae : []`.
         failures = infer(node, context.scope, UNGUARDED, Expectation(), None).failures
     inner = [failure for failure in failures if node.start <= failure.node.start and failure.node.end <= node.end]
     return [
@@ -110,7 +115,11 @@ def _undeclared_name(context: NodeContext) -> Mistake | None:
 
 
 def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
-    """Returns the first mistake in one environment. Advice for that one may break another."""
+    """Returns the first mistake in one environment.
+
+    If `has_advice` is false, no repair is suggested. That's for code that only fails in some environments, where a
+    repair could break the other environments.
+    """
     from_finding = partial(_from_finding, has_advice=has_advice)
     sites = failures_in(context)
     for finding in _findings(context):
@@ -121,30 +130,39 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
             return from_finding(subject, finding, fails=_makes_fail(site, context))
+        # If an attribute is missing from the provider schema but only gets a hint, report no mistake. Another version
+        # of the provider may have the attribute.
         if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
-            return None  # Only a hint: `x[*].added_next_year` may work with another version of the provider.
+            return None
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
             return from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
+        # The node only fails in the plan. Omit "Fails:", because the message already states the condition.
+        # For example, it starts with "With the default of `var.hosts`".
         if is_serious and any(site.context.node is subject.node for site in failures_in(context.in_plan)):
-            return from_finding(subject, finding, fails=False)  # "With the default of `var.hosts`, …"
+            return from_finding(subject, finding, fails=False)
 
     for site in sites:
         if _makes_fail(site, context):
-            # The author allows for it, as in `try(local.mixed[*].id, [])`, or its cause is reported elsewhere.
+            # Describe a failure that has no finding. Either the author expects it, as in `try(local.mixed[*].id, [])`,
+            # or its cause is reported elsewhere.
             return Mistake(describe(site))
     return None
 
 
 def _findings(context: NodeContext) -> Sequence[Finding]:
-    """Returns the findings that touch a node. Code still fails if its rule is off, so settings don't count."""
+    """Returns the findings that touch a node. Ignores the user's settings: code still fails if its rule is off."""
     findings = advised_findings(context.attribute, RULES, Settings())
+    # The attribute's whole value gets all findings, because a multiline value is underlined at the attribute's name.
     if not context.consumer:
-        return findings  # A long value is underlined at its name.
+        return findings
     return [finding for finding in findings if finding.span.touches(context.span())]
 
 
 def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
-    """Adds the fix of a cause, which is only validated for the use that's shown."""
+    """Returns `finding` with the fix for its shared cause.
+
+    That needs another check of the attribute, because such a fix is only validated for the use that's shown.
+    """
     if finding.cause is None or not finding.cause.has_repair:
         return finding
     repaired = check_attribute(attribute, RULES, Settings(), CheckRequest(within=finding.span, depth=Depth.ADVICE))
@@ -163,7 +181,8 @@ def _makes_fail(site: FailureSite, context: NodeContext) -> bool:
 def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_advice: bool = True) -> Mistake:
     """Words a finding for a hover, with the code that explains or repairs it."""
     finding = _with_repair(subject.attribute, finding)
-    sentence = str(replace(finding.parts, files=tuple(map(code_span, finding.parts.files))))  # A name isn't Markdown.
+    # Put file names in backticks, so that they aren't interpreted as Markdown.
+    sentence = str(replace(finding.parts, files=tuple(map(code_span, finding.parts.files))))
     maps = [splat for splat in splats(subject) if splat.role is Role.MAP]
     if maps and Topic.SOURCE in finding.topics and finding.category is Category.MISTAKE:
         sentence = _map_sentence(maps[0], fails=fails)
@@ -172,14 +191,14 @@ def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_ad
 
     repair = _as_for(subject, finding.fixes[0].replacement) if finding.fixes and has_advice else None
     if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
-        # For `x.*.nics[0].ip`, the loop shows where the index really goes.
+        # For a legacy splat, add the equivalent loop. It shows what the index in `x.*.nics[0].ip` really applies to.
         loop = to_for(subject.node, subject.source_text, subject.scope)
         return Mistake(sentence, meaning=loop, repair=repair, finding=finding)
     return Mistake(sentence, repair=repair, finding=finding)
 
 
 def _map_sentence(splat: Splat, *, fails: bool) -> str:
-    """Returns a shorter sentence than the finding's, which editors show in the same popup."""
+    """Describes the splat of a map briefly, because editors show the finding's full message in the same popup."""
     source = splat.source_value
     kind = "an object" if source.type.kind is Kind.OBJECT and not source.is_instance_map else "a map"
     sentence = f"{source_phrase(splat)} is {kind}"
@@ -189,7 +208,10 @@ def _map_sentence(splat: Splat, *, fails: bool) -> str:
 
 
 def _as_for(subject: NodeContext, code: str) -> str:
-    """Returns the replacement of a fix, as a `for` if it's one splat in place of another."""
+    """Returns `code`, the replacement for `subject`, in the form that a hover shows.
+
+    If `subject` is a splat, and `code` is a splat or a call to `values`, then `code` is written as a `for`.
+    """
     if not splats(subject):
         return code
     match parse_expression(code):

@@ -22,7 +22,7 @@ from splat_ls.value.type import Kind
 
 
 def explain_expression(context: NodeContext) -> Explanation | None:
-    """Explains any expression, also the use of a name."""
+    """Explains any expression. Unlike `explain`, this also describes loop variables, iterators and locals."""
     match context.node:
         case Variable(name=name):
             return _explain_loop_variable(context, name)
@@ -32,7 +32,10 @@ def explain_expression(context: NodeContext) -> Explanation | None:
 
 
 def explain_attribute(attribute: AttributeContext) -> Explanation | None:
-    """Explains the name left of an `=`: what `count`, `for_each` or a computed local makes, or else the value."""
+    """Explains the name left of an `=`.
+
+    `count`, `for_each` and computed locals are described in words. Other arguments only get their values.
+    """
     placed = attribute.placed
     block = placed.blocks[-1]
     if placed.attribute.value is None or attribute.root.value().error:
@@ -51,7 +54,7 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
 
 
 def _explain_loop_variable(context: NodeContext, name: str) -> Explanation | None:
-    """Explains the use of a name, None unless it's a variable of a `for`."""
+    """Explains a use of `name`. Returns None unless `name` is a variable of a `for`."""
     loop = binding_iteration(context)
     if loop is None or loop.is_block:
         return None
@@ -77,16 +80,17 @@ def _explain_reference(context: NodeContext, reference: Traversal) -> Explanatio
 def _explain_iterator(context: NodeContext, reference: Traversal, for_each: NodeContext) -> Explanation:
     """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block."""
     is_key = step_name(reference.steps[0]) == "key"
-    is_set = for_each.value().type.kind is Kind.SET  # Then `each.value` is the key, too.
+    is_set = for_each.value().type.kind is Kind.SET  # In a set, `each.value` equals `each.key`.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and not ends_up_secret(context) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
-    may_be_set = Kind.SET in for_each.value().type.kinds  # `on ? toset(…) : []`
+    # A conditional like `on ? toset(…) : []` has several possible kinds, so `is_set` is false for it.
+    may_be_set = Kind.SET in for_each.value().type.kinds
     if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):
         return Explanation(sentence, shape=shape_of(context))
     if is_set or not is_key:
         return _explain_element(context, for_each, path=equivalent_steps(reference, context.source_text, start=1))
-    # Only a `dynamic` block can go over a list by position.
+    # An instance always has a key. A `dynamic` block can also iterate over a list, where the key is a position.
     return _explain_key(context, for_each, noun="key" if is_instance else key_noun(for_each.value()))
 
 

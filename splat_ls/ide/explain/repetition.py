@@ -21,14 +21,14 @@ from splat_ls.value.value import Value, string_value, tuple_value
 
 
 def explain_count(count: NodeContext) -> Explanation:
-    """Returns the number of instances for any caller, or else that in each plan."""
+    """Explains `count` by the number of instances. If that depends on variables, shows the number in each plan."""
     if number := _number_of_instances(count.value()):
         return Explanation(capitalized(number.text))
     return Explanation(shape=Shape(planned=Plans(count).without_placeholders().show(_number_of_instances)))
 
 
 def explain_for_each(for_each: NodeContext) -> Explanation:
-    """Returns the keys of a block's instances, or else what it has an instance for."""
+    """Explains `for_each` by the keys of the instances. If the keys are unknown, describes the collection."""
     if mistake := find_for_each_mistake(for_each):
         return Explanation.of_mistake(mistake)
     if keys := instance_keys(for_each):
@@ -55,7 +55,7 @@ def explain_template_loop(context: NodeContext, loop: TemplateFor) -> Explanatio
 
 
 def instance_keys(for_each: NodeContext) -> Shape | None:
-    """Returns the keys for any caller, or else those in each plan. None if there are none to list."""
+    """Returns the instance keys for any caller if they're known, or else the keys in each plan. None without keys."""
     if _keys(for_each.value()):
         return Shape(value=keys_outline(for_each.value()))
     plans = Plans(for_each).without_placeholders()
@@ -73,13 +73,14 @@ def _keys(for_each: Value) -> tuple[str, ...] | None:
 
 
 def _explain_repeated(noun: str, for_each: NodeContext) -> Explanation:
-    """Says what there's an instance or a block for, if the keys aren't known."""
+    """Describes the collection that a block is repeated for. `noun` names one repetition, such as "instance"."""
     if public_length(for_each.value()) == 0:
         return Explanation(f"No {noun}s: `for_each` is empty")
     shape = shape_of(for_each)
     is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
+    # Say nothing about `for_each = var.untyped` without known values, because the sentence would repeat the code.
     if is_only_name and not (shape.value or shape.planned or shape.is_type_by_default):
-        return Explanation()  # The sentence would only read `for_each = var.untyped` aloud.
+        return Explanation()
     return Explanation(_how_many(noun, for_each), shape=shape)
 
 

@@ -39,13 +39,15 @@ from splat_ls.value.value import Value
 
 
 class Shape(Record):
-    """`value` holds for any caller, and `planned` with defaults and tfvars. Both may have unknown parts."""
+    """The type and the values that an explanation shows. The values may have unknown parts."""
 
     type: Outline | None = None
     value: Outline | None = None
+    """The value for any caller."""
     planned: Planned | None = None
+    """The values with defaults and tfvars."""
     is_type_by_default: bool = False
-    """Whether the type is that of a written value, because the declared one says nothing."""
+    """Whether `type` comes from a default or from tfvars, because the declared type is as vague as `any`."""
 
 
 def shape_of(context: NodeContext) -> Shape:
@@ -55,14 +57,16 @@ def shape_of(context: NodeContext) -> Shape:
         type_ = None
     elif type_ and may_be_missing(context, context.scope):
         type_ = in_call("optional", type_)
+    # Show no value for a secret. Also hide a type that lists attributes, because it would reveal the secret's keys.
     if ends_up_secret(context):
-        return Shape(type=None if isinstance(type_, Group) else type_)  # The names in a type are the secret's keys.
+        return Shape(type=None if isinstance(type_, Group) else type_)
     shape = Shape(type=type_, value=telling_value(context))
     plans = Plans(context)
     may_say_more = not common_value(context).is_wholly_known or plans.picks_one_element
     if may_say_more and (planned := planned_values(plans.without_placeholders())):
         shape = Shape(type=type_, planned=planned)
-    is_alike = shape.planned is None or len(shape.planned.listings) == 1  # Environments may differ in their types, too.
+    # Only take the type from a plan if all environments have the same values. Otherwise, their types may differ, too.
+    is_alike = shape.planned is None or len(shape.planned.listings) == 1
     if is_alike and (written := written_type(context)):
         return replace(shape, type=written, is_type_by_default=True)
     return shape
@@ -72,8 +76,10 @@ def values_of(context: NodeContext) -> Shape:
     """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
     if not is_worth_evaluating(context):
         return Shape()
+    # Skip an object or tuple that no plan knows completely, because its items have separate hovers:
+    # `{ name = var.name, id = aws_vpc.main.id }`.
     if isinstance(context.node, Object | Tuple) and not any(value.is_wholly_known for value in Plans(context).values):
-        return Shape()  # The keys of `{ name = var.name, id = aws_vpc.main.id }` have hovers of their own.
+        return Shape()
     shape = shape_of(context)
     return Shape(value=shape.value, planned=shape.planned)
 
@@ -87,7 +93,7 @@ def is_worth_evaluating(context: NodeContext) -> bool:
         return False
     if isinstance(node, Call) and has_trait(node.name, Trait.SERIALIZES):
         return False  # `jsonencode({ … })` would show its argument again, with escapes.
-    # A template of loop variables, such as `"${name}-${zone}"`, isn't a literal either.
+    # Code that reads a loop variable is also worth evaluating, though `is_computed` misses it: `"${name}-${zone}"`.
     return is_computed(node) or any(reads_loop(node, loop) for loop in context.enclosing_loops)
 
 
@@ -101,7 +107,7 @@ def type_of(context: NodeContext) -> Outline:
     value = context.value()
     if _builds_map(context):
         return map_type_outline(value)
-    # `[]` takes the type of the other result, unless that fails: `on ? toset(var.names) : []`.
+    # Show `on ? toset(var.names) : []` as a set, because the engine converts `[]` to the type of the other branch.
     local = local_value(context) if exact_address(context.node) else None
     definition = through_locals(local) if local else context
     if optional := optional_collection(context.module, definition.node):
@@ -112,18 +118,19 @@ def type_of(context: NodeContext) -> Outline:
 
 
 def written_type(context: NodeContext) -> Outline | None:
-    """Returns the type that defaults or tfvars give a node whose own type says nothing. It has no key from tfvars."""
+    """Returns the type that defaults or tfvars give an untyped node. The type never contains keys from tfvars."""
     if not is_untyped(context.value()):
         return None
     context = first_environment(context)
     written = context.in_plan
-    if isinstance(type_of(written), Group):  # It has the names of attributes.
+    # If the type lists attribute names, they could come from tfvars, so only use the defaults.
+    if isinstance(type_of(written), Group):
         written = without_tfvars(context)
     return None if is_untyped(written.value()) else type_of(written)
 
 
 def without_tfvars(context: NodeContext) -> NodeContext:
-    """Returns a node with the module's defaults, in which only the type is known of the variables that tfvars set."""
+    """Returns a node's context in a plan that only uses defaults. Variables that tfvars set are unknown."""
     module = context.module
     variables = module.variables_read(context.placed)
     in_tfvars = {variable for variable in variables if module.declaration(tfvars_address(variable))}
@@ -145,16 +152,22 @@ def counted(number: int, noun: str) -> Words:
 
 
 def _as_written(plans: Plans) -> Planned | None:
-    """Returns the values that a block gives `cidr_block`, for `aws_subnet.private[*].cidr_block`."""
+    """Returns the values of the resource argument that a splat reads, if the splat's value isn't fully known.
+
+    For `aws_subnet.private[*].cidr_block`, these are the values of `cidr_block = …` in `aws_subnet.private`.
+    """
     argument = _splatted_argument(plans.context)
     if argument is None or all(value.is_wholly_known for value in plans.values):
         return None
     written = Plans(argument, budget=plans.budget).without_placeholders()
     view = partial(_telling_outline, argument)
+    # Require a value other than null. For an argument like `ipv6_cidr_block = null`, the provider picks the value.
     if not any(view(value) for value in written.values if not value.is_null):
-        return None  # With `ipv6_cidr_block = null`, the provider decides.
+        return None
     table = written.table(view)
-    label = "As written in each instance"  # Equal values are shown once, and `["sg-1"]` isn't the splat's value.
+    # The label says "each instance" because equal values are shown once. Otherwise, an argument's `["sg-1"]` would look
+    # like the value of the whole splat.
+    label = "As written in each instance"
     if table.label != "Value":
         label += f", {as_clause(table.label)}"
     return replace(table, label=label, is_written=True)
@@ -169,8 +182,9 @@ def _splatted_argument(context: NodeContext) -> NodeContext | None:
     if isinstance(source, Call) and source.name == "values" and source.arguments:
         source = source.arguments[0]
     resource = whole_block(context, source)
+    # Module calls are excluded, because a splat reads their outputs, which are unrelated to their arguments.
     if resource is None or resource.block.type not in ("resource", "data") or resource.is_overridden:
-        return None  # A module's outputs have nothing to do with its arguments.
+        return None
     attribute = resource.block.attribute(step_name(splat.site.each_steps[0]) or "")
     if attribute is None or attribute.value is None:
         return None
@@ -178,12 +192,12 @@ def _splatted_argument(context: NodeContext) -> NodeContext | None:
 
 
 def _telling_outline(context: NodeContext, value: Value) -> Outline | None:
-    """Returns one of a node's values if it says more than the type, which `[(string), (string)]` doesn't."""
+    """Returns the outline of `value`, or None if it says no more than the type, like `[(string), (string)]`."""
     return value_outline(value) if _builds_map(context) or _has_known_part(value) else None
 
 
 def _planned_cell(context: NodeContext, value: Value) -> Cell | None:
-    """Returns a node's value in a plan, or else its length if only the plan knows that."""
+    """Returns the cell for a value in a plan: its outline, or else its length if that's only known in the plan."""
     if outline := _telling_outline(context, value):
         return outline
     if not value.is_sequence or value.length in (None, context.value().length) or value_outline(value) is None:
@@ -208,7 +222,8 @@ def _builds_map(context: NodeContext) -> bool:
         case Call(name="merge", arguments=(argument,), expand=True):
             return isinstance(unwrap(argument), For)
         case Call(name="merge", arguments=arguments) if context.value().each.type.kind is not Kind.UNKNOWN:
-            # `merge(local.fixed, { for … })`. With values of mixed types, it's an object with some more attributes.
+            # A merge with a `for` is a map if its values have one type: `merge(local.fixed, { for … })`.
+            # With values of mixed types, it's treated as an object.
             return any(isinstance(unwrap(argument), For) for argument in arguments)
     return False
 
@@ -217,5 +232,5 @@ def _has_known_part(value: Value) -> bool:
     if value.resource_type:
         return False  # An instance is shown by its type alone.
     if value.names and (value.is_instance_map or value.type.kind is Kind.MAP):
-        return True  # The keys aren't in the type.
+        return True  # A map's keys are worth showing, because its type doesn't list them.
     return value.is_wholly_known or any(map(_has_known_part, value.members))

@@ -20,7 +20,7 @@ _UNCHANGED: Final = "the list itself: without an attribute, `[*]` changes nothin
 
 
 def splat_sentence(found: Sequence[Splat]) -> str:
-    """Returns what the splats of a traversal give together if they don't fail, and none is one of a map."""
+    """Describes the result of a traversal's splats. Assumes that they don't fail, and that no source is a map."""
     first = found[0]
     if first.source_value.is_null and may_show(first.source_value, Detail.VALUE):
         return _of_null(first)
@@ -36,13 +36,13 @@ def splat_sentence(found: Sequence[Splat]) -> str:
 
 
 def source_phrase(splat: Splat) -> str:
-    """Names a splat's source, to start a sentence. The second splat of `x[*][*]` has no code for that."""
+    """Names a splat's source at the start of a sentence. For the second splat of `x[*][*]`, it's "Each element"."""
     source = _own_source(splat)
     return as_code(source) if source else "Each element"
 
 
 def _own_source(splat: Splat) -> str:
-    """Returns the code left of the star; of a splat in a splat, from where the element comes in."""
+    """Returns the code left of the star. For a nested splat, starts after the outer star: `nics` in `x[*].nics[*]`."""
     if splat.site.outer is None:
         return splat.source_text
     return splat.steps_code(splat.site.start, splat.site.marker).removeprefix(".")
@@ -61,7 +61,7 @@ def _read_from(path: str, owner: str) -> str:
 
 
 def _of_single(splat: Splat) -> str:
-    """Returns the sentence for one value, or none."""
+    """Returns the sentence for the splat of a single value, which may be null."""
     source = as_code(splat.source_text)
     block = whole_block(splat.context, splat.site.source)
     kind = block.noun if block else "value"
@@ -110,7 +110,7 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
     members = elements(splat.context, splat.site.source)
     if members.count == 0:
         return f"an empty list: there are no {members.name}s"
-    # With an index after a legacy splat, as in `x[*].nics.*.ip[0]`, the inner results aren't lists.
+    # Nested splats give a list of lists, unless an index follows an inner legacy splat, as in `x[*].nics.*.ip[0]`.
     if others and not any(other.site.rest for other in others):
         return _nested(others, path, members.each) + _if_list(splat)
     position = ordinal(number_of(steps[0]))
@@ -124,7 +124,10 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
 
 
 def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
-    """Returns the sentence for splats in a splat. `path` is what's read from each element, `each` are the elements."""
+    """Returns the sentence for nested splats.
+
+    `path` is the code after the outer star. `each` is the phrase for the outer elements, such as "each instance".
+    """
     splat = inner[0]
     if len(inner) > 1 or splat.role is Role.UNKNOWN:
         return f"a list{' of lists' * len(inner)}: {of_path(path)} {each}"
@@ -134,7 +137,7 @@ def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
 
 
 def _of_inner_list(inner: Splat, each: str) -> str:
-    """Returns the sentence for `hosts[*].nics[*].ip`, where both `nics` and `ip` can be absent."""
+    """Returns the sentence for `hosts[*].nics[*].ip`, and for the same form without `.nics` or `.ip`."""
     source = _own_source(inner)
     path = inner.each_code
     if source and path:
@@ -158,9 +161,11 @@ def _of_inner_value(inner: Splat, each: str) -> str:
 
 
 def _if_list(splat: Splat) -> str:
+    """Returns the caveat ", if `x` is a list" for a source of unknown type, and "" for other sources."""
     if splat.role is not Role.UNKNOWN:
         return ""
     written = splat.context.in_plan.value(splat.site.source)
+    # Omit the caveat if defaults or tfvars give a nonempty list: `variable "hosts" { default = [{ name = "web" }] }`.
     if written.is_sequence and public_length(written):
-        return ""  # `variable "hosts" { default = [{ name = "web" }] }`
+        return ""
     return f", if {as_code(splat.source_text)} is a list"

@@ -1,4 +1,9 @@
-"""Lays out the values of an expression in several environments and instances, so that their differences show."""
+"""Lays out the values of an expression in several environments and instances, so that their differences show.
+
+A row has environment names, instance keys and a value: `dev, prod ["web"] = 2`. The available lines are divided among
+the listings, and each listing shows its most varied rows. Long values wrap into any spare lines, and `difference.py`
+shortens the values that still don't fit.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +23,7 @@ _NAMES_WIDTH: Final = 32
 _MIN_KEYS_WIDTH: Final = 40
 _MIN_VALUE_WIDTH: Final = 33
 _SHRINKING: Final = 0.85
-"""How much of their length the values keep at each attempt to fit them into the table."""
+"""The factor by which the maximum length of a value shrinks at each attempt to fit the table."""
 
 
 class Words(Record):
@@ -34,14 +39,15 @@ Cell: TypeAlias = "Outline | Words"
 
 
 class Listing(Record):
-    """The values in some equal environments. Without instances to tell apart, the only key is `()`."""
+    """The rows for one environment, or for several environments that have equal values."""
 
     environments: tuple[str, ...]
     cells: Mapping[InstanceKeys, Cell]
+    """The value in each instance or iteration. If there are none to tell apart, the only key is `()`."""
     row_count: int = 1
     """The number of instances or iterations, including those that weren't evaluated."""
     may_have_more: bool = False
-    """Whether they were only counted up to a limit."""
+    """Whether counting stopped at a limit, so that `row_count` is a lower bound."""
 
     @property
     def is_complete(self) -> bool:
@@ -86,8 +92,9 @@ def _value_lines(cells: Sequence[Outline], *, width: int, height: int) -> list[l
     """Returns the lines of each value. Long values wrap into the spare lines, and are cut until the table fits."""
     by_text = {str(cell): cell for cell in cells}
     length = max(map(len, by_text))
+    # Skip the lengths at which the text exceeds the table's area, because no wrapping could make it fit.
     while sum(min(len(str(cell)), length) for cell in cells) > width * height:
-        length = int(length * _SHRINKING)  # More text can't fit, however it's wrapped.
+        length = int(length * _SHRINKING)
     while length > width:
         cut = cut_rows(by_text, length)
         values = [_wrapped(cut[str(cell)], width) for cell in cells]
@@ -106,12 +113,15 @@ def _wrapped(outline: Outline, width: int, *, label: str = "", end: str = "") ->
         return [whole]
     opener, closer = outline.around(["\n"]).split("\n")
     entries = outline.entries
-    if len(entries) > 1 and entries[-1].content == "…":  # The `…` isn't worth a line of its own.
+    # Attach a final `…` to the closing bracket, so that it never starts a new line.
+    if len(entries) > 1 and entries[-1].content == "…":
         entries = entries[:-1]
         closer = f", …{closer}"
     indent = "  " if label else " " * len(opener)
     lines: list[str] = []
-    is_line_open = False  # An entry with several lines shares none of them, so that its end is easy to see.
+    # `is_line_open` says whether the next entry may join the last line. A multiline entry never shares a line, so that
+    # its end is easy to see.
+    is_line_open = False
     for entry in entries:
         after = closer + end if entry is entries[-1] else ","
         own = _wrapped(entry.content, width - len(indent), label=entry.label(), end=after)
@@ -126,14 +136,17 @@ def _wrapped(outline: Outline, width: int, *, label: str = "", end: str = "") ->
 
 
 def _line_counts(listings: Sequence[Listing], height: int) -> list[int]:
-    """Deals out the lines to the listings, one at a time."""
+    """Returns how many lines each listing gets. The `height` lines are distributed round-robin."""
     turns = sorted((turn, number) for number, listing in enumerate(listings) for turn in range(len(listing.cells)))
     counts = Counter(number for _, number in turns[:height])
     return [counts[number] for number in range(len(listings))]
 
 
 def _most_varied(cells: Mapping[InstanceKeys, Cell], count: int, listings: Sequence[Listing]) -> list[InstanceKeys]:
-    """Chooses some instances, in their order. Those that differ between environments are kept, repeated values not."""
+    """Chooses `count` instances to show, and returns them in their original order.
+
+    Instances whose value differs between environments have priority. Next comes the first instance with each value.
+    """
 
     def is_same_everywhere(instance: InstanceKeys) -> bool:
         return len({str(listing.cells[instance]) for listing in listings if instance in listing.cells}) == 1
@@ -157,7 +170,7 @@ def _outline(cell: Cell) -> Outline:
 
 
 def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
-    """Returns the keys of each row, such as `["web"][0]`. Those of each block or loop get a share of the width."""
+    """Returns the keys of each row, such as `["web"][0]`. Each level of keys gets a share of the width."""
     levels = list(zip_longest(*[map(_key_code, keys) for keys in rows], fillvalue=""))
     lengths = [max(map(len, codes)) for codes in levels]
     width -= len("[]") * len(levels)

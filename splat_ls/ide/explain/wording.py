@@ -24,11 +24,14 @@ _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth")
 
 
 class Elements(Record):
-    """The noun for the elements of a value, and how many there are if that's known. `is_switch`: one or none."""
+    """The facts that a sentence needs about the elements of a collection."""
 
     name: str
+    """The noun for one element: "instance" or "element"."""
     count: int | None = None
+    """None if the number of elements is unknown or secret."""
     is_switch: bool = False
+    """Whether the collection is a block that has one instance or none."""
 
     @property
     def each(self) -> str:
@@ -38,7 +41,7 @@ class Elements(Record):
 
 
 def elements(context: NodeContext, source: Expression) -> Elements:
-    """Returns the elements of what a splat or a loop in `context` goes over."""
+    """Describes the elements of `source`, which a splat or loop in `context` iterates over."""
     match unwrap(source):
         case Call(name="values", arguments=(map_,)):
             source = map_  # `values(aws_subnet.private)` still holds instances.
@@ -64,13 +67,15 @@ def each_element_of(source: NodeContext) -> str:
 
 
 def quoted_code(context: NodeContext, max_length: int = _MAX_QUOTED) -> str | None:
-    """Returns code for a sentence that may be shown far from it. None if it's too long, or may spell out a secret."""
+    """Returns a node's code in backticks, for use in a sentence. None if it's too long, or may spell out a secret."""
     code = context.one_line_of()
     match context.node:
         case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
-            return code_span(code)  # `var.cluster.pools` is only a name.
+            # A plain reference like `var.cluster.pools` is always quoted, because it contains no value.
+            return code_span(code)
+    # If the value has a sensitive part, the code may contain the secret itself: `[sensitive("…")]`.
     if len(code) > max_length or not may_show(context.value(), Detail.TYPE):
-        return None  # `[sensitive("…")]`
+        return None
     return code_span(code)
 
 
@@ -85,13 +90,14 @@ def condition_clause(condition: NodeContext, *, holds: bool) -> str:
 
 
 def key_noun(source: Value, name: str | None = None) -> str:
-    """Returns the noun for the first of two loop variables. In a set, that's the element again."""
+    """Returns the noun for the `k` of `for k, v in source`. For a set, it's "value", because `k` equals `v`."""
     if source.type.kind is Kind.SET:
         return "value"
     if source.is_sequence and Kind.SET not in source.type.kinds:
         return "position"
+    # If the source's type doesn't decide, go by the variable's name: `for i, host in var.untyped`.
     if not source.is_map and name in COUNTERS:
-        return "index"  # `for i, host in var.untyped`
+        return "index"
     return "key"
 
 
@@ -105,7 +111,7 @@ def value_noun(context: NodeContext) -> str:
 
 
 def of_path(path: str) -> str:
-    """Returns what steps read, to be followed by whose it is: ``the `id` of``, or `` `nics[0].ip` of``."""
+    """Returns a phrase like "the `id` of" or "`nics[0].ip` of" for the steps in `path`. The caller adds the owner."""
     article = "the " if _ONE_NAME.fullmatch(path) else ""
     return f"{article}{path_code(path)} of"
 
