@@ -1,7 +1,7 @@
-"""HCL's names: the specification's ID_Start and ID_Continue, and hyphens.
+"""Recognizes HCL identifiers, which consist of Unicode's ID_Start and ID_Continue characters, and hyphens.
 
-Outside of strings and comments, characters beyond ASCII can only belong to names. So the patterns take all of them,
-which keeps searches quick, and `name_length` tells whether they really do.
+Outside of strings and comments, a non-ASCII character is only valid in a name. For speed, the patterns therefore accept
+every non-ASCII character. `name_length` does the exact check.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ def is_name(text: str) -> bool:
 
 
 def name_length(text: str) -> int:
-    """Returns how much of a match of `NAME` is a name."""
+    """Returns the length of the longest valid name at the start of `text`, which must match `NAME`."""
     if text.isascii() or text.replace("-", "_").isidentifier():
         return len(text)
     if not text[0].isidentifier():

@@ -18,9 +18,10 @@ _SINGLE_TOKEN: Final = re.compile(r' *(?:"[^"{\\\r\n]*"|[0-9]+|[a-z]+)')
 
 
 def surely_parses(text: str, value_start: RelOffset) -> bool:
-    """Returns whether a value is just a plain string, number or word. Parsing those slows `check` by a fifth.
+    """Returns whether a value is a single plain string, number or word, and so can't have a syntax error.
 
-    `is_literal` can't tell, because it also accepts `["a" "b"]`.
+    Parsing all such values would slow `check` by a fifth. `is_literal` is too loose for this purpose, because it also
+    accepts the invalid `["a" "b"]`.
     """
     return _SINGLE_TOKEN.fullmatch(text, value_start) is not None
 

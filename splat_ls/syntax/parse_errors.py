@@ -1,8 +1,8 @@
-"""Finds the code in a file that doesn't parse, with one error for each slip.
+"""Finds the syntax errors in a file, and reports each mistake only once.
 
-A slip inside a value ends with that value, so each broken value gets an error. But a lost bracket or quote changes how
-the following lines are read, and they fail too. So where the structure of a top-level block is broken, only the first
-error of that block counts.
+A mistake inside a value usually affects only that value, so each broken value gets an error. But a missing bracket or
+quote makes the following lines fail too. So if the structure of a top-level block is broken, only the first error in
+that block is reported.
 """
 
 from __future__ import annotations
@@ -37,16 +37,17 @@ class ParseError(Record):
     span: Span
     reason: str
     anchor: Offset
-    """The start of the argument or block. An ignore comment there counts too."""
+    """The start of the enclosing argument or block. An ignore comment for that line also hides the error."""
     may_hide_splat: bool = False
-    """Whether the unread code has a splat, or can't even be searched for one."""
+    """Whether the unparsed code contains a splat. Also true if the code can't be searched for splats."""
 
 
 def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[ParseError]:
     """Yields the errors of a configuration or test file. `skip` has the starts of arguments to leave unparsed."""
     code = tree.text.strip()
     if "\r" in code and "\n" not in code:
-        # HCL sees a single line, so a comment at the top hides the whole file.
+        # Report CR line endings for the file as a whole. HCL sees a single line, so a comment at the top would hide all
+        # of the code.
         reason = "The lines of this file end in CR. Save it with LF or CRLF"
         yield ParseError(ParseErrorKind.STRUCTURE, Span(0, 0), reason, anchor=0, may_hide_splat=True)
         return
@@ -58,13 +59,14 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
         if all(error.kind is not ParseErrorKind.STRUCTURE for error in errors):
             yield from errors
             continue
-        # A repeated argument is never the cause: after a lost `}`, the arguments of two blocks are mixed.
+        # Report only the first error that can be the cause. A repeated argument is just a symptom: a missing `}` merges
+        # the arguments of two blocks.
         first = next(error for error in errors if error.kind in (ParseErrorKind.VALUE, ParseErrorKind.STRUCTURE))
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
 
 
 def _merge_conflict(text: str, errors: Sequence[ParseError]) -> ParseError | None:
-    """Returns one error in place of all others if a file has a merge conflict, which can span any number of blocks."""
+    """Returns a single error that replaces all `errors` if the file has a merge conflict, or else None."""
     for error in errors:
         line_start = text.rfind("\n", 0, error.span.start) + 1
         if marker := _CONFLICT.match(text, line_start):
@@ -75,9 +77,10 @@ def _merge_conflict(text: str, errors: Sequence[ParseError]) -> ParseError | Non
 
 
 def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[ParseError]]:
-    """Yields the errors from each unindented block up to the next, in the order in which a parser meets them.
+    """Yields the errors in groups, in parsing order. Each unindented block starts a new group.
 
-    Sections aren't enough, because a `}` too many leaves the rest of its block in the following sections.
+    Grouping by section wouldn't work: an extra `}` ends a section early, and the rest of the block lands in the
+    following sections.
     """
     errors: list[ParseError] = []
     for section, start in tree.start_of.items():

@@ -15,9 +15,9 @@ _DIRECTIVES: Final = {"if": "%{ endif }", "for": "%{ endfor }"}
 
 
 def finished(text: str, start: RelOffset = 0) -> str:
-    """Returns `text` with what its expression lacks at the end: `f(a ? [b` becomes `f(a ? [b] : null)`.
+    """Appends the code that completes an expression: `f(a ? [b` becomes `f(a ? [b] : null)`.
 
-    The expression begins at `start`. It may still not parse, if there's something wrong before its end.
+    The expression begins at `start`. Earlier syntax errors aren't repaired, so the result may still not parse.
     """
     missing: list[str] = []
     end = Token(INVALID, len(text), len(text), "")
@@ -27,7 +27,7 @@ def finished(text: str, start: RelOffset = 0) -> str:
 
 
 def _read(token: Token, after: str, missing: list[str]) -> None:
-    """Changes what's missing at the end, innermost last. `after` is the next token."""
+    """Updates `missing`, the stack of texts to append, for one token. `after` is the text of the next token."""
     top = missing[-1] if missing else ""
     if token.type == "CONTROL":
         if after in _DIRECTIVES:
@@ -45,6 +45,7 @@ def _read(token: Token, after: str, missing: list[str]) -> None:
     elif token.type == "COLON" and " : null" in top:
         missing.pop()
         if " => null" in top:
-            missing.append(" => null")  # `{ for o in x : o.name` still needs a value.
+            # After its colon, a `for` in braces still needs `=> value`, as in `{ for o in x : o.name`.
+            missing.append(" => null")
     elif (token.type == "ARROW" and " => null" in top) or (token.type in _CLOSING and top):
         missing.pop()

@@ -24,14 +24,14 @@ from splat_ls.text.span import Span
 
 
 class Reference(Record):
-    """A name that no loop around it declares, with the steps after it: `var.hosts[0].name`."""
+    """A use of any name but a loop variable, with the steps after the name: `var.hosts[0].name`."""
 
     root: Variable
     steps: Sequence[Step]
     names: tuple[str, ...]
     """The names before the first index or splat: `("var", "hosts")`."""
     address: str
-    """The declaration that it asks for: `var.hosts`. If it has too few names for that, its first name."""
+    """The address of the referenced declaration: `var.hosts`. Just the first name if the reference is incomplete."""
     loops: tuple[For | TemplateFor, ...]
     """The loops whose variables are in scope, outermost first."""
 
@@ -68,7 +68,7 @@ class UsedNames(Record):
                 loops = (*loops, node)
             case Call():
                 self.calls.append(node)
-                # The second argument of `convert` is a type: `convert(x, list(string))`.
+                # Skip the second argument of `convert`, which is a type and not a value: `convert(x, list(string))`.
                 inner = node.arguments[:1] if node.name == "convert" else node.arguments
             case _:
                 inner = children(node)
@@ -84,7 +84,10 @@ class UsedNames(Record):
 
 
 def address_of(names: Sequence[str]) -> tuple[str, int] | None:
-    """Returns the address that a reference begins with, and how many of its names that takes."""
+    """Returns `(address, number of names consumed)` for a reference, or None if there are too few names.
+
+    For example, the names of `data.aws_ami.web.id` give `("data.aws_ami.web", 3)`.
+    """
     length = 3 if names[0] in ("data", "ephemeral", "resource") else 2
     if len(names) < length:
         return None
