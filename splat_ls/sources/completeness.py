@@ -1,9 +1,9 @@
-"""Decides whether a name that a folder's files lack is really missing from the module.
+"""Decides whether a name that has no visible declaration is really undeclared.
 
-A declaration can be out of sight for two reasons:
+A declaration can be invisible for two reasons:
 
-- A tool such as Terragrunt adds a file just before the plan. `is_whole` says whether that's unlikely.
-- The declaration is in code that doesn't parse. `may_hide` says whether that's possible.
+- A tool such as Terragrunt generates its file just before the plan. `is_whole` is true if that's unlikely.
+- The declaration is in code that doesn't parse. `may_hide` is true if that's possible.
 """
 
 from __future__ import annotations
@@ -16,7 +16,10 @@ from splat_ls.sources.file_names import is_module_file
 from splat_ls.sources.module_index import ModuleIndex
 
 _MAX_UNDECLARED_VARIABLES: Final = 4
-"""A folder that lacks more variables probably lacks a file. None of 139 mistakes in public commits came with more."""
+"""A folder with more undeclared variables than this is probably missing a file.
+
+In a sample of 139 real mistakes from public commits, no folder exceeded this limit.
+"""
 
 
 class Completeness:
@@ -30,10 +33,10 @@ class Completeness:
 
     @cached_property
     def is_whole(self) -> bool:
-        """Whether the folder's files are taken to be the whole module.
+        """Whether the folder's files are assumed to be the whole module.
 
-        A whole folder has a `terraform` block, because tools that generate declarations usually generate that too.
-        In 79 public repositories, taking every folder as whole gave 1,906 false findings, and this test gave 2.
+        The folder must have a `terraform` block, because tools that generate declarations usually generate that block
+        too. In 79 public repositories, this heuristic reduced the false findings from 1,906 to 2.
         """
         if self._is_snippet or not any(block.type == "terraform" for block in self._blocks):
             return False
@@ -50,7 +53,7 @@ class Completeness:
         """Returns whether broken code may declare a name, such as the `zones` of `var.zones`."""
         if any(map(is_module_file, self._index.unreadable)):
             return True
-        # After a dot, the name is only being used, as in `var.zones`.
+        # Any occurrence of the name may be a declaration, except after a dot: `var.zones` is only a reference.
         declaration = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-])")
         return any(declaration.search(code) for code in self._broken_code)
 
@@ -59,6 +62,6 @@ class Completeness:
         code = [section.text for tree in self._trees for section in tree.broken_sections]
         for block in self._blocks:
             if block.type == "locals":
-                # A local that doesn't parse can swallow the locals after it, as `tags = {` does.
+                # Include the locals that don't parse. An unclosed `tags = {` swallows the locals that follow it.
                 code += [local.text for _, local in block.attributes if local.value is None]
         return code

@@ -1,10 +1,11 @@
 """The trees of files that are only read for their declarations: JSON, tfvars, and files that can't be opened.
 
-One that can't be read has an error instead of sections. What it may have said is unknown:
+An unreadable file has an error instead of sections. Everything that the file could affect becomes unknown:
 
-    a configuration file    its declarations, the attributes of providers, and all of the module in its callers
-    an override file        every declaration of the module
-    a tfvars file           the value of each variable that no later file sets
+    Unreadable file    Unknown as a result
+    configuration      the file's declarations, provider schemas, and, for callers, the whole module
+    override           every declaration of the module
+    tfvars             the value of each variable that no later file sets
 """
 
 from __future__ import annotations
@@ -23,11 +24,14 @@ class ReadError(Record):
 
     reason: str
     line: int | None = None
-    """Counts from 1."""
+    """The line number, starting at 1."""
 
 
 class DataTree(Tree):
-    """It keeps the file's own text, to tell when it changes. It can't be edited, and only tfvars have real offsets."""
+    """A tree whose blocks come from the `read` callback. It doesn't support incremental edits.
+
+    The file's text is kept to detect changes. Offsets only correspond to that text in tfvars files.
+    """
 
     def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool = False) -> None:
         super().__init__(Document(text))
@@ -55,7 +59,7 @@ def holds_values(tree: Tree) -> bool:
 
 
 def is_unreadable(tree: Tree) -> bool:
-    """Returns whether nothing of a file can be read."""
+    """Returns whether a file is unreadable as a whole, such as invalid JSON."""
     return isinstance(tree, DataTree) and tree.error is not None
 
 
@@ -65,7 +69,7 @@ def may_declare_more(tree: Tree) -> bool:
 
 
 def read_error(tree: Tree) -> ReadError | None:
-    """Returns the first error in the structure of a file. A value that doesn't parse only counts in tfvars."""
+    """Returns the first structural error in a file, if any. In tfvars, an invalid value is also such an error."""
     if isinstance(tree, DataTree):
         return tree.error
     if not tree.broken_sections:

@@ -1,4 +1,8 @@
-"""Turns a module's tfvars files into environments: the values that each adds to those of every plan."""
+"""Turns a module's tfvars files into environments.
+
+An environment is a file such as `prod.tfvars`. Its values apply on top of the files that every plan loads, such as
+`terraform.tfvars`.
+"""
 
 from __future__ import annotations
 
@@ -15,35 +19,37 @@ from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record
 
 MAX_ENVIRONMENTS: Final = 50
-"""Each takes a check of its own."""
+"""The most environments to check in one module. Each environment costs another check."""
 
 ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed, or the variables that they set change."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
-"""They tell a `backend.tfvars` with `bucket = "state"` from an environment such as `backend-prod.tfvars`."""
+"""A file such as `backend.tfvars` that has one of these settings configures a backend, and isn't an environment."""
 _ASSIGNED_NAME: Final = re.compile(r'(?m)^([ \t]*)\{?"?([\w-]+)"? *[=:]')
 
 Values: TypeAlias = Mapping[str, Declaration]
-"""By address, such as `tfvars.zones`."""
+"""The values in a tfvars file, by an address such as `tfvars.zones`."""
 
 
 class TfvarsFile(Record):
     name: str
-    """Its path from the module's folder, with slashes."""
+    """The path relative to the module's folder, with forward slashes."""
     path: str
     tree: Tree
 
 
 class Environments(Record, dict=True):
-    """`candidates` are the files that may be environments. `addresses` are the module's."""
+    """The environments of one version of a module."""
 
     candidates: tuple[TfvarsFile, ...]
+    """The tfvars files that may be environments."""
     addresses: AbstractSet[str]
+    """All addresses that the module declares."""
 
     @cached_property
     def files(self) -> Mapping[TfvarsFile, Values]:
-        """The files that may set one of the module's variables, unlike a `backend.tfvars`, with their own values."""
+        """The values that each candidate sets for the module's variables. Candidates that set none are left out."""
         if not self.candidates:
             return {}
         settable = {tfvars_address(address) for address in self.addresses if address.startswith("var.")}
@@ -58,8 +64,8 @@ class Environments(Record, dict=True):
     def checked(self) -> Mapping[str, Values]:
         """The values of each environment, by its name.
 
-        Two files with no variable in common may be layers of one plan, like `common.tfvars` and `dev.tfvars`. The
-        variables that only the other layer sets are unknown.
+        Two files with no variable in common may be used together in one plan, like `common.tfvars` and `dev.tfvars`. So
+        in the environment `dev.tfvars`, the variables that `common.tfvars` sets are unknown, and vice versa.
         """
         checked = {}
         for file in self.checked_files:
@@ -73,7 +79,7 @@ class Environments(Record, dict=True):
 
     @cached_property
     def differing(self) -> Mapping[str, frozenset[str]]:
-        """The addresses for which each environment has another value than the first."""
+        """For each environment, the addresses whose values differ from the first environment's."""
         first = next(iter(self.checked.values()), {})
         return {name: _differences(first, values) for name, values in self.checked.items()}
 
@@ -104,16 +110,23 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
         yield from ((address, unknown_tfvars_value(address, file.path)) for address in settable)
     written = {given.address: given for section in file.tree.sections for given in declarations(file.path, section)}
     if "backend" in file.name and not _BACKEND_SETTINGS.isdisjoint(written.keys() - settable):
-        return  # It's for `init`, even if the module has a variable `region` too.
+        # Skip a backend configuration, which is meant for `terraform init`. Its settings aren't variable values, even
+        # if the module has a variable with the same name, such as `region`.
+        return
     yield from ((address, given) for address, given in written.items() if address in settable)
 
 
 def _surely_set(file: TfvarsFile, values: Values) -> AbstractSet[str]:
-    """Returns the addresses that a file sets. A half-typed `dev.tfvars` mustn't become a layer of `prod.tfvars`."""
+    """Returns the addresses that a file sets. If the file doesn't parse, its text is searched for `name =`.
+
+    Without that search, a half-typed `dev.tfvars` would have no variable in common with `prod.tfvars`, and `checked`
+    would assume that the two files are used together.
+    """
     if not is_unreadable(file.tree):
         return values.keys()
     assigned = _ASSIGNED_NAME.findall(file.tree.text)
-    top_level = min((len(indent) for indent, _ in assigned), default=0)  # Keys inside a value are indented further.
+    # Only the least indented names are variables. The other names are keys inside a value.
+    top_level = min((len(indent) for indent, _ in assigned), default=0)
     return {tfvars_address(name) for indent, name in assigned if len(indent) == top_level}
 
 
@@ -123,7 +136,7 @@ def _differences(one: Values, other: Values) -> frozenset[str]:
 
 
 def _code(declaration: Declaration | None) -> str | None:
-    """Returns a value as it's written. It's empty if it's unknown."""
+    """Returns the source text of a tfvars value. The result is empty for an unknown value, and None if it's unset."""
     if declaration is None:
         return None
     attribute = declaration.arguments.get("value")

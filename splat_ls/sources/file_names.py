@@ -23,7 +23,7 @@ _VALUES: Final = re.compile(r"^(?:terraform|.*\.auto)\.tfvars(?:\.json)?$")
 
 
 class Tool(Enum):
-    """Which tool reads a file. Terraform only reads `.tf` files, and OpenTofu no `x.tf` next to an `x.tofu`."""
+    """Which engine reads a file. Terraform ignores `.tofu` files, and OpenTofu ignores `x.tf` if `x.tofu` exists."""
 
     TERRAFORM = "terraform"
     OPENTOFU = "opentofu"
@@ -51,7 +51,7 @@ def is_unnamed_pipe(path: str) -> bool:
 
 
 def short_name(path: str) -> str:
-    """Returns what a message calls a file, without its folder."""
+    """Returns the name to show for a file in messages, without its folder."""
     return "the piped file" if is_unnamed_pipe(path) else os.path.basename(path)
 
 
@@ -91,7 +91,7 @@ def is_override(path: str) -> bool:
 
 
 def tool_of(path: str, paths: Collection[str]) -> Tool:
-    """Returns the tool that reads a file if those in `paths` are next to it."""
+    """Returns which engine reads the file at `path`. `paths` lists the files in the same folder."""
     if path.endswith((*_TOFU, ".tofutest.hcl")):
         return Tool.OPENTOFU
     stem, _, rest = path.rpartition(".tf")

@@ -17,7 +17,10 @@ class Interface(Record):
 
     trees: Mapping[str, Tree]
     is_same_attribute: Callable[[Attribute, Attribute], bool] = operator.is_
-    """For cached values, equal text isn't enough, because they point at nodes. An edit keeps the other attributes."""
+    """Compares two attributes. The default is identity, because cached values refer to an attribute's nodes.
+
+    An edit preserves the identity of the attributes that it doesn't touch.
+    """
 
     def __eq__(self, other: object) -> bool:
         if not isinstance(other, Interface) or list(self.trees) != list(other.trees):
@@ -56,7 +59,7 @@ def has_same_tokens(new: Attribute, old: Attribute) -> bool:
 
 
 def _tokens(attribute: Attribute) -> list[tuple[str, str]]:
-    """Returns the type and text of each token. A line break separates an object's items, but a second adds nothing."""
+    """Returns `(type, text)` for each token. Consecutive line breaks are collapsed into one."""
     line_break = ("NEWLINE", "")
     tokens: list[tuple[str, str]] = []
     for token in lex(attribute.text):

@@ -16,7 +16,7 @@ _SHOULD_STOP: Final[ContextVar[Callable[[], bool] | None]] = ContextVar("should_
 
 
 class CheckInterrupted(BaseException):
-    """Unwinds a check. An `Exception` would be caught on the way, and reported as an internal error."""
+    """Unwinds a check. It's a `BaseException`, so that `except Exception` doesn't report it as an internal error."""
 
 
 def run_interruptibly(function: Callable[[], T], should_stop: Callable[[], bool]) -> T:

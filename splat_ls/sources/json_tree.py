@@ -1,4 +1,4 @@
-"""Reads the declarations in JSON files. Only the values in tfvars know their place in the file.
+"""Reads the declarations in JSON files. Attributes have real file offsets only in `.tfvars.json` files.
 
 Source: Terraform's manual, "JSON Configuration Syntax", and HCL's json/spec.md.
 """
@@ -21,15 +21,18 @@ from splat_ls.text.record import replace
 from splat_ls.text.span import Offset, RelOffset, Span
 
 _INNER: Final = {"lifecycle": 0, "required_providers": 0, "dynamic": 1}
-"""The nested blocks that matter, with their number of labels. Without a schema, the others look like attributes."""
+"""The nested block types that are read, with their number of labels.
+
+Other nested blocks are treated as attributes, because JSON spells both the same way.
+"""
 
 _COMMENT: Final = "//"
 
 _TOKEN: Final = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|[][{}]|[^][{}\s,:]+')
-"""A string, a bracket or another value in valid JSON. `json` doesn't tell where it read one."""
+"""Matches a string, bracket, number or keyword in valid JSON. It's needed because `json` doesn't report offsets."""
 
 _NOTHING: Final = nodes.Variable(0, 0, "")
-"""Stands for a template that doesn't parse. No declaration has this name, so it's unknown."""
+"""Replaces a template or type that doesn't parse. Nothing declares the empty name, so its value is unknown."""
 
 
 class _Object(dict[str, Any]):
@@ -62,7 +65,7 @@ def json_values(text: str) -> list[Block] | ReadError:
 
 
 def _entries(text: str) -> Iterator[tuple[Offset, Attribute]]:
-    """Yields the members of a valid JSON object, each after its start."""
+    """Yields `(start, attribute)` for each member of a valid JSON object."""
     end = text.index("{") + 1
     while True:
         tokens = _TOKEN.finditer(text, end)
@@ -76,7 +79,7 @@ def _entries(text: str) -> Iterator[tuple[Offset, Attribute]]:
 
 
 def key_span(text: str, keys: Sequence[str]) -> Span:
-    """Returns the first place that has a key after the keys above it."""
+    """Finds a nested key by searching `text` for each of `keys` in turn. Returns the span of the last key found."""
     span = Span(0, 0)
     for key in map(json.dumps, keys):
         start = text.find(f"{key}:", span.end)
@@ -98,11 +101,12 @@ def _load(text: str) -> Any:
 
 
 def _refuse(constant: str) -> NoReturn:
-    raise ValueError(constant)  # Only Python allows `NaN` and `Infinity`.
+    # Python's `json` accepts `NaN` and `Infinity`, but they aren't valid JSON.
+    raise ValueError(constant)
 
 
 def _blocks(body: _Object, label_counts: dict[str, int]) -> Iterator[Block]:
-    """Yields the blocks of some types that are directly in a body."""
+    """Yields the blocks directly in `body` whose types are listed in `label_counts`."""
     for kind, content in body.pairs:
         if kind in label_counts:
             for labels, inner in _bodies(content, label_counts[kind]):
@@ -110,7 +114,7 @@ def _blocks(body: _Object, label_counts: dict[str, int]) -> Iterator[Block]:
 
 
 def _bodies(content: Any, label_count: int) -> Iterator[tuple[tuple[str, ...], _Object]]:
-    """Yields each body with the labels above it. At every level there can be a list of them."""
+    """Yields `(labels, body)` for each block. JSON nests one object for each label, and any level can be a list."""
     for item in content if isinstance(content, list) else [content]:
         if not isinstance(item, _Object):
             continue
@@ -138,7 +142,8 @@ def _string_reader(kind: str, name: str) -> Callable[[str], Expression]:
     if name == "type" and kind in ("variable", "output"):
         return _type
     if kind == "variable":
-        return _text  # `"default": "${a}"` is no template.
+        # Strings in a variable are literal text, so `"default": "${a}"` isn't interpolated.
+        return _text
     return _template
 
 
@@ -173,7 +178,10 @@ class _JsonAttribute(Attribute):
 
 
 def _placed(string: Expression, start: RelOffset, end: RelOffset) -> Expression:
-    """Gives plain text the place of its JSON string. Escapes hide the places of the parts of any other template."""
+    """Sets the span of a plain string's nodes to the span of its JSON token.
+
+    Other templates are returned unchanged, because JSON escapes shift the offsets of their parts.
+    """
     match string:
         case nodes.Template(parts=() | (nodes.Literal(),) as parts):
             return nodes.Template(start, end, tuple(replace(text, start=start, end=end) for text in parts), None)

@@ -1,4 +1,9 @@
-"""All declarations of a folder's files, by address. An edit costs as much as the sections it touches."""
+"""Indexes the declarations in a module's files by address.
+
+Each file has a `_FileIndex`, and `ModuleIndex` merges their declarations and applies override files. After an edit,
+only the changed sections are indexed again. `changed_since` compares two versions, and lists the dependencies that the
+caches must invalidate (see `queries.py`).
+"""
 
 from __future__ import annotations
 
@@ -35,14 +40,14 @@ _NAME: Final = re.compile(NAME)
 _SWALLOWED: Final = re.compile(r"\b(?:sensitive|ephemeral|count|for_each)\s*[=:](?!=)")
 
 UNREADABLE_FILES: Final = "(unreadable files)"
-"""The dependency that's invalidated when a file can no longer be read, or can be again."""
+"""The dependency that's invalidated when a file becomes unreadable, or readable again."""
 
 ADDRESSES: Final = "(addresses)"
 """The dependency that's invalidated when an address is added or removed."""
 
 
 def mention(name: str) -> str:
-    """Returns the dependency that an edit invalidates if it adds or removes a block with a name in it."""
+    """Returns the dependency that's invalidated when a section containing `name` is added, edited or removed."""
     return f"(mention of {name})"
 
 
@@ -66,7 +71,8 @@ class ModuleIndex:
                 self._files[path] = older._files[path].edited(tree)
             else:
                 self._files[path] = _FileIndex(path, tree)
-        self._written: dict[str, list[Declaration]] = {}  # Each attribute of a block asks, and each answer reads all.
+        # Lookups are cached, because every attribute of a block repeats the same lookup, which visits every file.
+        self._written: dict[str, list[Declaration]] = {}
         self._merged: dict[str, Declaration | None] = {}
 
     def edited(self, trees: Mapping[str, Tree]) -> ModuleIndex:
@@ -91,7 +97,10 @@ class ModuleIndex:
                 yield ModuleCall(name, source, version)
 
     def _constant(self, node: Expression | None, seen: tuple[str, ...] = ()) -> Value:
-        """Evaluates literals and locals, which OpenTofu allows in a call: `source = "${local.modules}/net"`."""
+        """Evaluates a call's `source` or `version`, using only literals and locals.
+
+        OpenTofu allows `source = "${local.modules}/net"`. `seen` holds the locals being evaluated, to stop cycles.
+        """
         if node is None:
             return unknown_value()
 
@@ -105,7 +114,7 @@ class ModuleIndex:
         return evaluate(node, Scope(look_up))
 
     def mentioning(self, name: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
-        """Yields the attributes whose values contain a name, each after its path and the start of its section."""
+        """Yields `(path, section start, attribute)` for each attribute whose value has `name` in its text."""
         word = re.compile(f"{re.escape(name)}(?!{PART})")
         for path, tree in self.trees.items():
             if not is_linted(path):
@@ -121,7 +130,11 @@ class ModuleIndex:
         return frozenset(address for file in self._files.values() for address in file.by_address)
 
     def declaration(self, address: str) -> Declaration | None:
-        """Returns the declaration at an address. None if there's none, or if it isn't clear what applies."""
+        """Returns the declaration at an address, with overrides applied.
+
+        Returns None if the address is undeclared or ambiguous: duplicates conflict, an override file is unreadable, or
+        the two engines apply different overrides.
+        """
         if address not in self._merged:
             self._merged[address] = self._merge(self.written(address))
         return self._merged[address]
@@ -130,7 +143,8 @@ class ModuleIndex:
         if self._has_unknown_overrides:
             return None
         if self._tool is Tool.EITHER and any(is_override(declaration.path) for declaration in written):
-            # Only OpenTofu applies `override.tofu`, and then not the `override.tf` next to it.
+            # The declaration is ambiguous if the engines disagree about it. For example, if both files exist, Terraform
+            # applies `override.tf`, but OpenTofu applies `override.tofu`.
             in_terraform = self._merge_for(Tool.TERRAFORM, written)
             in_opentofu = self._merge_for(Tool.OPENTOFU, written)
             if in_terraform and in_opentofu and not has_same_arguments(in_terraform, in_opentofu):
@@ -168,7 +182,7 @@ class ModuleIndex:
 
     @cached_property
     def unreadable(self) -> list[str]:
-        """The files of which nothing can be read."""
+        """The paths of the files that are unreadable as a whole."""
         return [path for path, tree in self.trees.items() if is_unreadable(tree)]
 
     @cached_property
@@ -178,7 +192,7 @@ class ModuleIndex:
 
     @cached_property
     def _has_unknown_overrides(self) -> bool:
-        """Whether an override can't be read. It may change any declaration."""
+        """Whether an override file has unreadable code, which could change any declaration."""
         return any(may_declare_more(tree) for path, tree in self.trees.items() if is_override(path))
 
     def span(self, declaration: Declaration) -> Span:
@@ -192,8 +206,10 @@ class ModuleIndex:
         """Yields the addresses whose declarations were edited, and a `mention` of each name in the edited blocks."""
         new_order = [path for path in self.trees if path in older.trees]
         old_order = [path for path in older.trees if path in self.trees]
-        is_reordered = new_order != old_order  # By the setting `var-files`.
-        # Even an empty `override.tofu` hides `override.tf`.
+        # The order of the files can change when the `var-files` setting is edited.
+        is_reordered = new_order != old_order
+        # Reordering files, or adding or removing an override file, can change any declaration. For example, even an
+        # empty `override.tofu` makes OpenTofu ignore `override.tf`.
         if is_reordered or any(map(is_override, self.trees.keys() ^ older.trees.keys())):
             yield from self.addresses
         if self.unreadable != older.unreadable or self._has_unknown_overrides != older._has_unknown_overrides:
@@ -229,7 +245,7 @@ class _FileIndex:
 
     @cached_property
     def sets_any_variable(self) -> bool:
-        """Whether it's a tfvars file that can't be read."""
+        """Whether the file is an unreadable tfvars file, which has to be assumed to set any variable."""
         return holds_values(self.tree) and is_unreadable(self.tree)
 
     def declarations(self, address: str) -> Iterator[Declaration]:
@@ -241,16 +257,21 @@ class _FileIndex:
     def _is_broken(self, declaration: Declaration) -> bool:
         block = declaration.block
         if not block.labels:
-            return False  # A local doesn't depend on the rest of its block.
+            # A declaration that's a single attribute, such as a local, is unaffected by errors elsewhere in its block.
+            return False
         if block.is_broken or declaration.section in self._closed_early:
             return True
-        # A value that doesn't parse can swallow an argument: `type = string sensitive = true`.
+        # The declaration is also broken if an unparsable value seems to have swallowed an important argument. For
+        # example, `type = string sensitive = true` hides that the variable is sensitive.
         attributes = (placed.attribute for placed in attributes_in(block))
         return any(_SWALLOWED.search(one.text, one.value_start) and one.value is None for one in attributes)
 
     @cached_property
     def _closed_early(self) -> frozenset[Section]:
-        """The last declaring section before each extra `}`. Without its line `validation {`, a variable ends early."""
+        """The sections whose block may have closed too soon: the last declaring block before a stray `}` or argument.
+
+        For example, if the line `validation {` is deleted, the validation's `}` closes the variable instead.
+        """
         sections = set()
         for broken in self.tree.broken_sections:
             if broken.has_rest_of_block:
@@ -291,7 +312,8 @@ class _FileIndex:
             if declaration.block.labels:
                 parts.append(declaration.block)
             else:
-                parts.append(declaration.arguments)  # A local doesn't change with the others in its block.
+                # Identify a local by its attribute, because editing any other local replaces the whole block.
+                parts.append(declaration.arguments)
         return parts
 
     def _offset(self, declaration: Declaration) -> Offset:

@@ -1,6 +1,8 @@
 """Finds the arguments that override files replace. The engines never evaluate them.
 
-If `override.tofu` changes a declaration, that's unknown in `.tf` files, because Terraform doesn't read it.
+A declaration that `override.tofu` changes is treated as unknown in `.tf` files, because the engines disagree about it:
+Terraform doesn't read `override.tofu`.
+
 Source: Terraform's manual, "Override Files".
 """
 
@@ -15,7 +17,10 @@ from splat_ls.syntax.items import Block, PlacedAttribute
 
 
 def is_replaced(placed: PlacedAttribute, written: Sequence[Declaration]) -> bool:
-    """Returns whether a later override replaces an attribute. `written` are the declarations of its owner, in order."""
+    """Returns whether a later override replaces an attribute.
+
+    `written` lists all declarations of the attribute's `owner_address`, in the order in which the engine reads them.
+    """
     from_own = list(dropwhile(lambda declaration: declaration.block is not placed.blocks[0], written))
     overrides = [later for later in from_own[1:] if is_override(later.path) and later.block is not placed.blocks[0]]
     return any(_replaces(override.block, placed) for override in overrides)
@@ -26,13 +31,14 @@ def _replaces(override: Block, placed: PlacedAttribute) -> bool:
     if len(placed.blocks) == 1:
         return override.attribute(name) is not None
     nested = placed.blocks[1]
-    if nested.type == "lifecycle":  # It's merged argument by argument.
+    # `lifecycle` is merged argument by argument. Any other nested block is replaced as a whole.
+    if nested.type == "lifecycle":
         return any(lifecycle.attribute(name) for lifecycle in nested_blocks(override, "lifecycle"))
     return _generated_type(nested) in _nested_types(override)
 
 
 def _nested_types(block: Block) -> Iterator[str]:
-    """Yields the types of the blocks in a block. In JSON, they look like attributes."""
+    """Yields the types of a block's nested blocks. Attribute names are included, since they may be blocks in JSON."""
     yield from map(_generated_type, block.blocks)
     yield from (attribute.name for _, attribute in block.attributes)
 

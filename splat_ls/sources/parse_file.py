@@ -22,7 +22,8 @@ def parse_file(path: str, text: str) -> Tree:
 
 def parse_tfvars(path: str, text: str) -> DataTree:
     """Returns a tree that has the values of a tfvars file in one block."""
-    code = f" {text[1:]}" if text.startswith("\ufeff") else text  # A space keeps the offsets.
-    # Without an extension, as for a pipe, OpenTofu goes by the first character.
+    # Replace a byte order mark with a space, so that offsets stay the same.
+    code = f" {text[1:]}" if text.startswith("\ufeff") else text
+    # A file without a known extension, such as a pipe, is JSON if it starts with `{`. OpenTofu uses the same rule.
     is_json = path.endswith(".json") or (not path.endswith(".tfvars") and code.lstrip().startswith("{"))
     return DataTree(text, partial(json_values if is_json else hcl_values, code), is_tfvars=True)

@@ -27,7 +27,7 @@ Candidates: TypeAlias = Callable[[], tuple[TfvarsFile, ...]]
 
 
 def presence_dependency(address: str) -> str:
-    """Returns the dependency that's invalidated when tfvars start or cease to set an address, in any environment."""
+    """Returns the dependency that's invalidated when the result of `is_in_tfvars(address)` changes."""
     return f"(presence of {address})"
 
 
@@ -40,7 +40,11 @@ M_co = TypeVar("M_co", bound=_HasSources, covariant=True)
 
 
 class Sources(Generic[M_co]):
-    """Files are read on first use. `load` returns the module of a call, None if it's missing."""
+    """One version of a module's files, which are read on first use.
+
+    `load` returns the child module for a call, or None if that module is missing. `M_co` is `Module`, which this layer
+    can't import.
+    """
 
     def __init__(
         self,
@@ -103,7 +107,7 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def revision(self) -> Mapping[str, Tree]:
-        """The files of this module and of all that it calls, directly or not."""
+        """The files of this module and of every module that it calls, directly or not, by path."""
         trees: dict[str, Tree] = {}
         seen: set[Sources[_HasSources]] = set()
         waiting: list[Sources[_HasSources]] = [self]
@@ -121,8 +125,9 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def children(self) -> Mapping[str, M_co]:
-        """The called modules by the name of the call, except those that call this module back or can't be read."""
-        own_files = set(filter(is_module_file, self.index.trees))  # Other modules can have the same tfvars.
+        """The child modules, by call name. Leaves out a child that calls this module back or has unreadable blocks."""
+        # Detect recursion by configuration files only, because unrelated modules can share a tfvars file.
+        own_files = set(filter(is_module_file, self.index.trees))
         return {
             name: callee
             for name, callee in self._callees.items()
@@ -144,7 +149,8 @@ class Sources(Generic[M_co]):
             changed.update(self._changed_calls(older))
             if self.templates_version != older.templates_version:
                 changed.add(TEMPLATES)
-            if "environments" in vars(older):  # Otherwise, nothing depends on them.
+            # Only compare the environments if the older version loaded them. Otherwise, no result depends on them.
+            if "environments" in vars(older):
                 changed.update(self.environments.changed_since(older.environments))
             values = [address for address in changed if address.startswith(f"{VALUES}.")]
             for address in values:
@@ -158,7 +164,8 @@ class Sources(Generic[M_co]):
     def _changed_calls(self, older: Sources[_HasSources]) -> list[str]:
         """Returns the addresses of the calls whose module has changed."""
         if "children" not in vars(older):
-            return []  # They were never read, so nothing depends on them.
+            # The older version never loaded its child modules, so no result depends on them.
+            return []
         new = {name: child.sources.interface for name, child in self.children.items()}
         old = {name: child.sources.interface for name, child in older.children.items()}
         return [f"module.{name}" for name in new | old if new.get(name) != old.get(name)]

@@ -1,7 +1,8 @@
 """Lets the evaluator treat a template file like any other attribute.
 
-A `TemplateFile` is the attribute. The block around it is a `TemplateCall`, which stands for one call to `templatefile`.
-That block binds the template's variables to the call's second argument, much as a `dynamic` block binds its iterator.
+A `TemplateFile` acts as the attribute. Its enclosing block is a synthetic `TemplateCall`, which represents one call to
+`templatefile`. That block binds the template's variables to the call's second argument, much as a `dynamic` block binds
+its iterator.
 """
 
 from __future__ import annotations
@@ -37,11 +38,12 @@ class TemplateFile(Attribute):
 
     @cached_property
     def value(self) -> Expression | None:
-        """The template without its text, because only failures matter. None if it doesn't parse."""
+        """The parsed template, or None on a syntax error. Literal text is removed, because only failures matter."""
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:
             return template
-        # One piece of text has to stay: `${ids}` alone returns a list, but a list fails next to any text.
+        # Add one piece of text back, so that interpolations are still converted to strings. If `ids` is a list,
+        # `IDs: ${ids}` fails, but `${ids}` alone would just return the list.
         text = Literal(template.end, template.end, " ")
         return replace(template, parts=(*_without_text(template.parts), text))
 
@@ -59,11 +61,14 @@ class TemplateReader(Protocol):
     """Increases whenever a template that has been asked for changes, appears or disappears."""
 
     def read(self, folder: str, path: str) -> TemplateFile | None:
-        """Returns the template at a path from a module's folder. None if it's missing or mustn't be read."""
+        """Returns the template at `path`, relative to a module's `folder`. None if it's missing or mustn't be read."""
 
 
 class TemplateCall(Block):
-    """Unlike other blocks, it's compared by content, so that all checks of a call share their cache entries."""
+    """A synthetic block for one call to `templatefile`. `caller` is the attribute that contains the call.
+
+    Unlike other blocks, it's compared by content, so that all checks of a call share their cache entries.
+    """
 
     def __init__(self, caller: PlacedAttribute, call: Call, template: TemplateFile) -> None:
         super().__init__("template", labels=(), start=0, body_start=0, body=lambda: Body([(0, template)], ()))

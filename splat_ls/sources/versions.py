@@ -71,12 +71,14 @@ def _parse_constraints(constraints: str) -> Iterator[tuple[str, _Version | None]
 
 
 def _meets(version: _Version, symbol: str, bound: _Version) -> bool:
-    if version.prerelease:  # `init` only installs a prerelease that's named exactly.
+    # A prerelease only meets an exact constraint, because `terraform init` doesn't install it otherwise.
+    if version.prerelease:
         return symbol in ("", "=") and version == bound
     if symbol == "~>":
-        fixed = bound.numbers[:-1]  # Only the last number may grow.
+        # `~>` only lets the last number grow: `~> 1.2` allows 1.3, but not 2.0.
+        fixed = bound.numbers[:-1]
         return version.padded >= bound.padded and version.padded[: len(fixed)] == fixed
     if symbol not in _OPERATORS:
         return False
-    # A release comes after its prereleases.
+    # The second item of each pair sorts a release after its prereleases: 1.0.0 is greater than 1.0.0-beta.
     return bool(_OPERATORS[symbol]((version.padded, True), (bound.padded, bound.prerelease is None)))
