@@ -23,7 +23,7 @@ from splat_ls.value.value import Tristate, Value, number_value, object_value, st
 
 
 class Keyless(Record):
-    """Stands for the key of a member that has none to show, like an object in a set."""
+    """Identifies a member by its position when it has no printable key, such as an object in a set."""
 
     position: int
 
@@ -33,31 +33,37 @@ InstanceKeys: TypeAlias = tuple[InstanceKey, ...]
 """The key or position of an instance in each block, outermost first."""
 
 MAX_LISTED: Final = 100
-"""Later instances are only covered by the inference of all instances. Each listed one takes an evaluation."""
+"""The most instances to evaluate one by one. The rest are only covered by the inference of all instances at once."""
 
 
 class Instance(Record):
-    """An instance of a block and of the `dynamic` blocks around an attribute, and the names that they bind."""
+    """One instance of the blocks around an attribute: the top-level block, and any `dynamic` blocks."""
 
     keys: InstanceKeys = ()
     bound: Mapping[str, Value] = field(default_factory=dict)
+    """The values of `each`, `count` and the iterators in this instance, by name."""
 
     def is_read_by(self, placed: PlacedAttribute) -> bool:
         """Returns whether an attribute uses `each`, `count` or an iterator."""
         attribute = placed.attribute
-        names = [name for name in self.bound if name in attribute.text]  # Most attributes needn't be parsed.
+        # Search the text first, which avoids parsing most attributes.
+        names = [name for name in self.bound if name in attribute.text]
         return any(attribute.value and mentions(attribute.value, name) for name in names)
 
 
 def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instance]:
-    """Returns the instances of `repeating_blocks` that definitely exist."""
+    """Returns the instances that definitely exist. `blocks` is a result of `repeating_blocks`."""
     repetitions = list(repetition_arguments(module, blocks))
     instances = _instances(module, repetitions, outer=Instance())
     return list(islice((instance for instance in instances if len(instance.keys) == len(repetitions)), MAX_LISTED))
 
 
 def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
-    """Returns the instances that a node can tell apart. Where they aren't known, one without bound names covers all."""
+    """Returns the instances in which `node` can have different values.
+
+    Blocks are expanded down to the innermost block whose `each`, `count` or iterator the node uses. If a block's
+    instances are unknown, a single `Instance` with no bound names represents them all.
+    """
     arguments = repetition_arguments(module, repeating_blocks(placed))
     repetitions = [repetition for repetition in arguments if repetition.attribute.name != "enabled"]
     while repetitions and not mentions(node, _bound_name(repetitions[-1])):
@@ -89,9 +95,10 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
 
 
 def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[InstanceKey, Mapping[str, Value]]]:
-    """Yields the key of each instance of one block, and the name that it binds."""
+    """Yields `(key, bound names)` for each instance of a block. `deciding` is the value of `repetition`."""
     if deciding.is_secret:
-        return  # `each.key` mustn't lose the mark.
+        # Don't list the instances of a secret value, because their `each.key` would no longer be marked as secret.
+        return
     block = repetition.blocks[-1]
     match Repetition(repetition.attribute.name):
         case Repetition.ENABLED if has_instances(Repetition.ENABLED, deciding) is Tristate.YES:
@@ -120,7 +127,7 @@ def _iterators(source: Value) -> Iterator[tuple[InstanceKey, Value]]:
 
 
 def member_key(key: Value, position: int) -> InstanceKey:
-    """Returns the key of a member of a collection. In a set, that's the member itself."""
+    """Converts a member's key to an `InstanceKey`. For a set, pass the member itself as `key`."""
     if isinstance(key.data, str | int) and key.type.kind is not Kind.BOOL and not key.is_secret:
         return key.data
     return Keyless(position)

@@ -14,7 +14,8 @@ from splat_ls.value.value import UNKNOWN, Nullness, Value, object_value, tuple_v
 
 _SECRET_NAME: Final = re.compile(
     r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private|account)[-_]?key|connection[-_]?string"
-    r"|((?<!by)pass|pwd)$"  # `db_pass` and `dbpass`, but not `bypass` or `pass_through`
+    # Match a name that ends in `pass` or `pwd`, such as `db_pass` or `dbpass`, but not `bypass`.
+    r"|((?<!by)pass|pwd)$"
 )
 _SECRET_TEXT: Final = re.compile(r"(?i)://[^/\s:]*:\S+@|(password|pwd|accountkey|accesskey) ?=")
 """Matches `postgres://app:hunter2@db`, `Server=db;Password=hunter2` and `AccountName=logs;AccountKey=hunter2`."""
@@ -39,7 +40,7 @@ def without_passwords(value: Value, name: str) -> Value:
     if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
         return value
     if is_secret_name(name) or (isinstance(value.data, str) and _SECRET_TEXT.search(value.data)):
-        # The keys of a map may be secrets too, and they're a part of its type.
+        # A collection also loses its type, because an object's type lists its keys, which may be secrets too.
         return replace(value, data=UNKNOWN) if value.is_primitive else unknown_value(null=Nullness.NEVER)
     names = value.names or [""] * len(value.members)
     members = tuple(map(without_passwords, value.members, names))

@@ -14,7 +14,10 @@ from splat_ls.value.value import Provenance, Value
 T = TypeVar("T")
 
 _MAX_KEPT: Final = 20_000
-"""With more results and values, the next version starts empty. Each keystroke in an argument adds some."""
+"""If the cache holds more results and values than this, the next version of the module starts with an empty cache.
+
+Without a limit, the cache would grow with every keystroke in a call's argument.
+"""
 
 
 class SharedCalls:
@@ -26,7 +29,10 @@ class SharedCalls:
         self._numbers_by_content: dict[Hashable, int] = {}
 
     def result(self, key: Hashable, compute: Callable[[], T], attribute: Hashable) -> T:
-        """Returns the shared result. It's kept after an edit only if it belongs to an `attribute` that's unaffected."""
+        """Returns the result for `key`, computing it if needed.
+
+        `attribute` is the `attribute_key` by which `surviving` keeps or drops the result. With None, any edit drops it.
+        """
         results = self._results.setdefault(attribute, {})
         if key not in results:
             results[key] = compute()
@@ -43,7 +49,7 @@ class SharedCalls:
         return calls
 
     def number_of(self, value: Value) -> int:
-        """Returns the same number for values that are equal in every respect, to stand for them in a key."""
+        """Returns a number that represents `value` in cache keys. Values with equal fields get the same number."""
         if value not in self._numbers:
             content = tuple([self._content(getattr(value, name)) for name in Value.__struct_fields__])
             self._numbers[value] = self._numbers_by_content.setdefault(content, len(self._numbers))
@@ -54,7 +60,8 @@ class SharedCalls:
             case Value():
                 return self.number_of(part)
             case Provenance():
-                return id(part.node), part.address, part.calls  # Two splats with the same text have equal nodes.
+                # Compare the node by identity, because two different splats with the same text can have equal nodes.
+                return id(part.node), part.address, part.calls
             case tuple():
                 return tuple(map(self._content, part))
             case dict():

@@ -31,7 +31,8 @@ def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute)
     is_input = placed.blocks[-1].type == "variables"
     visible_blocks = list(file)
     if not is_input:
-        visible_blocks += placed.blocks[0].blocks  # An assertion also sees the `variables` of its `run`.
+        # Outside of a `variables` block, the `variables` of the enclosing `run` are in scope too.
+        visible_blocks += placed.blocks[0].blocks
     possible: dict[str, list[Value]] = defaultdict(list)
     for block in visible_blocks:
         for name, written in _definitions(block):
@@ -41,14 +42,15 @@ def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute)
     for name, values in possible.items():
         in_module = module.value(f"var.{name}")
         if not is_input:
-            # An assertion sees the value as it's written in OpenTofu, but with the module's type in Terraform.
+            # Allow for both engines. In OpenTofu, an assertion sees the value as the test file writes it. In Terraform,
+            # the value is converted to the type that the module declares.
             values.append(in_module)
         variables[name] = join_values(value.marked([value.sensitive, in_module.sensitive]) for value in values)
     return variables
 
 
 def _definitions(block: Block) -> Iterator[tuple[str, Value | None]]:
-    """Yields the name and value of each variable in a `variable` or `variables` block."""
+    """Yields `(name, value)` for each variable in a `variable` or `variables` block. None means an unknown value."""
     if block.type == "variable" and block.labels:
         constraint = block.expression("type")
         yield block.labels[0], value_of_type(constraint) if constraint else None
