@@ -1,1 +1,1 @@
-"""Guesses at what the author meant. They never look at a failure."""
+"""Heuristics that guess what the author meant. They look at the code and its types, never at a failure."""

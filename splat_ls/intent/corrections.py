@@ -1,6 +1,6 @@
-"""Finds the names that an undeclared reference may stand for.
+"""Finds the names that the author may have meant by an undeclared reference.
 
-Several searches run, the most reliable first:
+Several searches run, the most reliable first. Each row has a search, a wrong reference, and its correction:
 
     an iterator                              `rules.value`           `ingress.value`
     another prefix                           `aws_ami.base`          `data.aws_ami.base`
@@ -37,14 +37,18 @@ class Correction(Record):
     code: str
     length: int
     is_evident: bool = False
-    """Whether a slip is far more likely than a declaration in a generated file."""
+    """Whether the reference is almost surely a mistake, even if a generated file adds declarations to the module."""
 
 
 def slips(undeclared: Undeclared) -> list[list[Correction]]:
-    """Returns the result of each search for a small slip, such as a typo. Only these corrections can be evident."""
+    """Runs the searches for small mistakes, such as a typo or a wrong prefix, and returns the results of each.
+
+    Only these corrections can have `is_evident` set.
+    """
     module = undeclared.attribute.module
     names = undeclared.reference.names[:3]
-    # Each keystroke repeats the check, and a generated name can have hundreds of uses.
+    # The module-wide searches are cached, because each keystroke repeats the check.
+    # A name that only a generated file declares can have hundreds of uses.
     prefixed, similar = module.cached((slips, names), partial(_near_addresses, names, module)) or ([], [])
     searches = [_iteration_names(undeclared), prefixed, [*_similar_roots(undeclared), *similar]]
     if undeclared.reference.loops and not _may_be_address(undeclared):
@@ -53,7 +57,7 @@ def slips(undeclared: Undeclared) -> list[list[Correction]]:
 
 
 def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
-    """Yields the result of each search for a declaration that has a different name."""
+    """Searches the declarations of the same type, such as `aws_vpc`, and yields the results of each search."""
     if undeclared.is_bare_word:
         return
     kind, _, written = undeclared.written.rpartition(".")
@@ -77,7 +81,7 @@ def is_unfinished(undeclared: Undeclared) -> bool:
 
 
 def _near_addresses(names: tuple[str, ...], module: Module) -> tuple[list[Correction], list[Correction]]:
-    """Returns the addresses that have another prefix, and those that are one typo away."""
+    """Returns two lists of declared addresses: `names` with another prefix, and `names` with one typo corrected."""
     similar = []
     for length in range(2, len(names) + 1):
         written = ".".join(names[:length])
@@ -89,7 +93,8 @@ def _near_addresses(names: tuple[str, ...], module: Module) -> tuple[list[Correc
 
 
 def _with_other_prefix(names: tuple[str, ...], module: Module) -> Iterator[Correction]:
-    # Only a missing or invalid prefix is evident, because a generated `var.env` often has a `local.env` beside it.
+    # A correction is only evident if the written prefix is missing or invalid. With a valid prefix, the reference may
+    # be right: a generated file can declare `var.env` in a module that also has `local.env`.
     is_evident = names[0] not in PREFIXES
     start = 1 if names[0] in (*PREFIXES, *MISTAKEN_PREFIXES) else 0
     for length in range(start + 1, len(names) + 1):
@@ -140,7 +145,7 @@ def _roots_in_scope(undeclared: Undeclared) -> set[str]:
 def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
     """Yields the variables that their loop never reads, innermost first: the `o` of `[for o in x : p.id]`."""
     for loop in reversed(undeclared.reference.loops):
-        # A key has no attributes, so `p.id` can only mean the value.
+        # If the reference has steps, as in `p.id`, only suggest the value variable. A key has no attributes.
         names = [loop.value_name] if undeclared.reference.steps else loop.names
         for name in names:
             if name != "_" and not any(mentions(part, name) for part in children(loop)):
@@ -148,7 +153,10 @@ def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
 
 
 def _is_attribute_of(address: str, undeclared: Undeclared) -> bool:
-    """Returns whether an attribute stands where a block's name belongs, as `id` does in `data.aws_ami.id`."""
+    """Returns whether the reference skips the block's name, as `data.aws_ami.id` does for `data.aws_ami.base.id`.
+
+    `address` is any declared block of the same type, whose schema lists the attributes.
+    """
     module = undeclared.attribute.module
     declaration = module.declaration(address)
     if declaration is None or undeclared.attribute.takes_addresses:
@@ -156,12 +164,16 @@ def _is_attribute_of(address: str, undeclared: Undeclared) -> bool:
     written, *following = undeclared.reference.names[len(undeclared.names) - 1 :]
     # Without a provider's table, only the `id` of any block and the `outputs` of a remote state are recognized.
     attributes = attribute_names(module.schema(declaration.block)) or ("id", "outputs")
-    # If an attribute follows, the word was meant as a name: `aws_iam_policy.policy.arn`.
+    # If another attribute follows, `written` was meant as the block's name. For example, `policy` is a name in
+    # `aws_iam_policy.policy.arn`, although that resource also has a `policy` attribute.
     return written in attributes and not (following and following[0] in attributes)
 
 
 def _without_cycles(corrections: list[Correction], undeclared: Undeclared) -> list[Correction]:
-    """Drops the declaration that contains the reference: `locals { env = var.env }` can't mean `local.env`."""
+    """Drops a correction that would make a declaration refer to itself.
+
+    For example, the `var.env` in `locals { env = var.env }` can't mean `local.env`.
+    """
     placed = undeclared.attribute.placed
     if placed.blocks[0].type == "variable":
         return corrections  # A `validation` refers to its own variable.

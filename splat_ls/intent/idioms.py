@@ -1,4 +1,4 @@
-"""The usual ways to handle a value that may be absent (manual, "Single Values as Lists")."""
+"""Recognizes the usual ways to handle a value that may be absent (Terraform manual, "Single Values as Lists")."""
 
 from __future__ import annotations
 
@@ -9,9 +9,13 @@ from splat_ls.syntax.nodes import Call, literal_text
 
 
 def is_idiom(splat: Splat) -> bool:
-    """Returns whether a splat is where a list is wanted: looped over, or an argument of a function that takes lists."""
+    """Returns whether a splat seems to turn an optional value into a list on purpose.
+
+    That's the case if a loop iterates over the splat, or if it's an argument of a function such as `concat`.
+    """
     if splat.site.rest:
-        return False  # `length(x.*[0])` gets no list.
+        # The consumer doesn't get the list if an index follows a legacy splat, as in `length(x.*[0])`.
+        return False
     context = splat.context
     if has_trait(context.consuming_function, Trait.TAKES_OPTIONAL):
         return True

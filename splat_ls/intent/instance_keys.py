@@ -1,4 +1,10 @@
-"""Infers the intended instance key of a reference."""
+"""Infers the index or key that a reference such as `aws_subnet.private.id` lacks.
+
+The evidence is the code around the reference. If the enclosing block has the same `count` as `aws_subnet.private`, the
+key is `count.index`. If both blocks get their keys from the same collection, it's `each.key`.
+
+`own_keys` yields the keys that follow from such a match, and `likely_keys` makes weaker guesses. Keys are HCL code.
+"""
 
 from __future__ import annotations
 
@@ -33,16 +39,20 @@ from splat_ls.text.plurals import is_plural
 from splat_ls.value.equality import quoted
 
 _MAX_STEPS: Final = 10
-"""How many blocks and local values in a row are followed."""
+"""The longest chain of expressions that `_key_sources` follows. Blocks and locals can form a cycle."""
 
 
 def own_keys(context: NodeContext, collection: Expression) -> Iterator[str]:
-    """Yields the keys of the element that belongs to the instance, loop or condition around a node, best first."""
+    """Yields the keys into `collection` that the enclosing block, loop or condition implies, best first.
+
+    For example, that's `count.index` if both blocks have the same `count`, and `0` if there's exactly one instance.
+    """
     module = context.module
     block = whole_block(context, collection)
     if block is None:
+        # If the enclosing block has `count = length(var.hosts)`, then `count.index` is an index of `var.hosts`.
         if canonical(module, counted_list(context)) == canonical(module, collection):
-            yield "count.index"  # `count = length(var.hosts)`
+            yield "count.index"
         return
 
     has_one_instance = module.instances(block).length == 1
@@ -67,7 +77,7 @@ def likely_keys(context: NodeContext, collection: Expression) -> Iterator[str]:
     block = whole_block(context, collection)
     if block is None:
         return
-    # Two blocks often repeat in step, although their `count` or `for_each` is spelled differently.
+    # Two blocks often have matching instances, although their `count` or `for_each` is written differently.
     if _may_share_keys(context, block):
         yield "each.key"
     if _may_share_numbers(context, block):
@@ -75,44 +85,47 @@ def likely_keys(context: NodeContext, collection: Expression) -> Iterator[str]:
 
 
 def _may_share_numbers(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether a block and the one around a node both number their instances with `count`."""
+    """Returns whether `block` and the block around the node both have a `count` that may exceed 1."""
     ours = own_repetition(context, Repetition.COUNT)
     theirs = block.expression("count")
     if ours is None or theirs is None:
         return False
-    # `count = var.on ? 1 : 0` doesn't number anything.
     return not is_0_or_1(context.module, ours) and not is_0_or_1(context.module, theirs)
 
 
 def _may_share_keys(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether a block and the one around a node take keys of the same form from the same collection.
+    """Returns whether `block` and the block around the node probably have `for_each` keys in common.
 
-    One over `var.subnets` has other keys than one over `var.route_tables`. So has `"${disk.name}-${role}" => …`.
+    They do if both build their keys from the same collection in the same way. A block over `var.subnets` doesn't match
+    a block over `var.route_tables`. A composite key, such as `"${disk.name}-${role}"`, doesn't match `disk.name`.
     """
     theirs = argument_context(context.module, block, "for_each")
     ours = next((iteration.source for iteration in iterations(context) if iteration.names == ("each",)), None)
     if ours is None or theirs is None:
         return False
     our_keys = _default_keys(ours)
+    # Different collections also match if, in the plan, `block` has every key of the enclosing block.
+    # For example, two variables may both default to a map with "eu" and "us".
     if our_keys and our_keys <= _default_keys(theirs):
-        return True  # Two variables whose defaults both have "eu" and "us".
+        return True
     return not _key_origins(ours).isdisjoint(_key_origins(theirs))
 
 
 def _default_keys(for_each: NodeContext) -> set[str]:
-    """Returns the keys that a `for_each` is known to have with the defaults."""
+    """Returns the known keys of a `for_each` in the plan, where variables have their defaults and tfvars values."""
     default = for_each.in_plan.value()
     return set(default.names or [member.data for member in default.members if isinstance(member.data, str)])
 
 
 def _key_origins(for_each: NodeContext) -> set[object]:
-    """Returns the collections whose keys, or some of them, a `for_each` has."""
+    """Returns the collections from which a `for_each` gets its keys, in canonical form. Filters are ignored."""
     module = for_each.module
     origins = set(_key_sources(module, for_each.expression, allows_filters=True))
     source = through_locals(for_each)
     match source.node:
         case For(key=key) as loop if key:
-            # `{ for o in var.hosts : o.name => … }`, whatever the variable's name, the values and the filter.
+            # A loop is identified by its source and the steps to its key, so that similar loops compare equal.
+            # For `{ for o in var.hosts : o.name => … }`, that's `var.hosts` and `.name`.
             steps = steps_from(unwrap(key), loop, source.source_text)
             if steps is not None:
                 origins.add((canonical(module, loop.source), steps))
@@ -120,7 +133,10 @@ def _key_origins(for_each: NodeContext) -> set[object]:
 
 
 def _key_of_neighbors(context: NodeContext, collection: Expression) -> str | None:
-    """Returns the key with which all other references in a block index a collection: `x[each.value.network]`."""
+    """Returns the key with which the other references in the enclosing block index `collection`, if they all agree.
+
+    For example, that's `each.value.network` if another argument has `x[each.value.network].id`.
+    """
     block = context.placed.blocks[0]
     if block.type == "locals" or not isinstance(collection, Traversal):
         return None
@@ -137,13 +153,16 @@ def _key_of_neighbors(context: NodeContext, collection: Expression) -> str | Non
 
 
 def _binds_same_names(key: Expression, here: NodeContext, there: NodeContext) -> bool:
-    """Returns whether a key can be copied to another place. That of `[for k in … : x[k]]` can't leave its loop."""
+    """Returns whether `key` can be copied from `there` to `here`, because its variables are in scope in both.
+
+    For example, the key in `[for k in … : x[k]]` can't be used outside its loop.
+    """
     names = [node.name for node in walk(key) if isinstance(node, Variable)]
     return all(here.binds(name) == there.binds(name) for name in names)
 
 
 def known_keys(module: Module, block: Declaration) -> list[str]:
-    """Returns the keys of a block's instances as code, if they're known. Secret keys never are."""
+    """Returns the keys of a block's instances as HCL strings. The list is empty if they're unknown or sensitive."""
     names = module.instances(block).names or ()
     return [quoted(name).replace("${", "$${").replace("%{", "%%{") for name in names]
 
@@ -159,11 +178,13 @@ def is_nested_block(context: NodeContext, collection: Expression) -> bool:
     if not isinstance(collection, Traversal):
         return False
     name = step_name(collection.steps[-1]) or ""
+    # A plural name, such as `routes`, suggests many elements. Names like `metadata_options` are the exception.
     if is_plural(name) and not name.endswith(("details", "options", "settings")):
-        return False  # There are many `routes`, but `metadata_options` occurs once.
+        return False
     owner = context.value(prefix(collection, len(collection.steps) - 1))
     if has_splat(collection):
-        return owner.each.has_schema  # `x[*].root_block_device`
+        # After a splat, as in `x[*].root_block_device`, the resources are the elements of `owner`.
+        return owner.each.has_schema
     return owner.has_schema and context.value(collection).each.is_map
 
 
@@ -171,10 +192,11 @@ def is_nested_block(context: NodeContext, collection: Expression) -> bool:
 
 
 def has_same_count(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether the block around a node has as many instances as another one."""
+    """Returns whether the block around a node has as many instances as `block`."""
     counted = counted_list(context)
     if counted and whole_block(context, counted) is block:
-        return True  # `count = length(aws_instance.web)`
+        # The enclosing block counts the instances of `block`, as in `count = length(aws_instance.web)`.
+        return True
     module = context.module
     ours = definition(module, own_repetition(context, Repetition.COUNT))
     theirs = definition(module, block.expression("count"))
@@ -195,19 +217,24 @@ def counted_list(context: NodeContext) -> Expression | None:
 
 
 def _key_in_step(iteration: Iteration, block: Declaration) -> str | None:
-    """Returns the code of an iteration's key, if it iterates over all or some keys of a block with `for_each`."""
+    """Returns the code for the current key of `block`, if `iteration` runs over all or some of that block's keys."""
     module = iteration.source.module
     ours = _key_sources(module, iteration.source.expression, allows_filters=True)
     theirs = _key_sources(module, block.expression("for_each"), allows_filters=False)
     if set(ours).isdisjoint(theirs):
         return None
+    # In a loop over a list, the element is the instance key.
+    # For example, if `block` has `for_each = toset(var.zones)`, its key in `for zone in var.zones` is `zone`.
     if iteration.names != ("each",) and iteration.source.value().is_sequence:
-        return iteration.element_code  # `for zone in var.zones`, and the block has `toset(var.zones)`.
+        return iteration.element_code
     return iteration.key_code
 
 
 def _key_sources(module: Module, node: Expression | None, *, allows_filters: bool) -> Iterator[object]:
-    """Yields an expression, and those that it takes its keys from, in canonical form."""
+    """Yields `node`, and then the chain of expressions from which it gets its keys, all in canonical form.
+
+    With `allows_filters`, the chain also continues through expressions that may drop keys, such as a `for` with `if`.
+    """
     for _ in range(_MAX_STEPS):
         node = definition(module, node)
         yield canonical(module, node)

@@ -1,4 +1,9 @@
-"""Finds the order that instances had before `for_each` replaced `count`, and the code that relies on it."""
+"""Finds the order that instances had before `for_each` replaced `count`, and the code that relies on that order.
+
+With `count = length(var.zones)`, `x[*].id` is in the order of `var.zones`. With `for_each = toset(var.zones)`,
+`values(x)[*].id` is sorted by key instead, which can silently change a plan. `key_list` finds the original list.
+`shows_order` and `is_used_by_position` follow a value to its uses, to see whether its order matters.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +48,7 @@ class KeyList(Record):
     loop: For | None = None
     """The `{ for … }` that makes the keys, None for `toset(list)`."""
     switch: str | None = None
-    """The code of a condition without which there are no keys."""
+    """The code of the condition, if the `for_each` is like `var.on ? toset(list) : []`."""
 
     @property
     def code(self) -> str:
@@ -95,7 +100,7 @@ def key_list(module: Module, block: Declaration) -> KeyList | None:
             keys = KeyList(context.inside(source), loop=loop, switch=switch)
         case _:
             return None
-    # `toset(var.zones)` has no order to keep if `zones` is a set, or may be one.
+    # Only lists and tuples have an order to keep. In `toset(var.zones)`, `var.zones` may already be a set.
     kinds = keys.source.likely_kinds
     if kinds and kinds <= ARRAYS:
         return keys
@@ -120,7 +125,8 @@ def has_sorted_keys(module: Module, block: Declaration) -> bool:
 def is_used_by_position(context: NodeContext) -> bool:
     """Returns whether code picks or pairs the elements of a list by their position."""
     if any(splat.site.rest for splat in splats(context)):
-        return True  # `x.*.id[0]`
+        # An index after a legacy splat picks an element by position, as in `x.*.id[0]`.
+        return True
     return any(_takes_position(use, context) for use in final_uses(context, passes_on=_keeps_order))
 
 
@@ -149,14 +155,16 @@ def numeric_key_uses(for_each: NodeContext) -> list[NodeContext]:
 
 
 def shows_order(context: NodeContext) -> bool:
-    """Returns whether the order of a list can affect any result, if only that of an output."""
+    """Returns whether the order of a list can affect any result, even just the value of an output."""
     for use in final_uses(context):
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
-            continue  # `length(ids)`
+            continue
         if use.consuming_function == "zipmap" and not _is_paired(use):
-            continue  # `zipmap(keys(x), ids)` needs the order of `values`.
+            # `zipmap(keys(x), ids)` needs `ids` sorted by key, so the original order doesn't matter.
+            continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
-            continue  # `vpc_security_group_ids = ids`
+            # An argument that's a set, such as `vpc_security_group_ids`, discards the order.
+            continue
         return True
     return False
 
@@ -171,9 +179,12 @@ def _keeps_order(use: NodeContext) -> bool:
         case Traversal(steps=(FullSplatStep(), *_)):
             return True  # `values(x)[*].id`
         case Call(name=name) if has_trait(name, Trait.PAIRS) and _is_paired(use):
-            return False  # `formatlist("%s in %s", ids, var.zones)`
+            # Stop at a call that pairs two lists, so that `_takes_position` sees the pairing.
+            # An example is `formatlist("%s in %s", ids, var.zones)`.
+            return False
         case Call(name=name) if has_trait(name, Trait.KEEPS_ORDER):
-            return True  # `join(",", ids)`: Terraform 0.11 passed lists as strings.
+            # This includes `join(",", ids)`, because code for Terraform 0.11 passes lists around as strings.
+            return True
         case Call(expand=True):
             return use.parent.value().is_sequence  # `concat(lists...)`, but not `coalesce(ids...)`
     return is_kept_by_consumer(use)
@@ -190,10 +201,13 @@ def _is_indexed(use: NodeContext) -> bool:
 def _takes_position(use: NodeContext, start: NodeContext) -> bool:
     """Returns whether a final use of the list at `start` depends on the positions of its elements."""
     is_reader = use.attribute is not start.attribute
+    # A reader that indexes the list, as in `local.ids[0]`, uses a position. Ignore an index in the expression that
+    # builds the list, such as `local.sites[*].tags["Name"]`, because it doesn't pick an element of the result.
     if is_reader and _is_indexed(use):
-        return True  # `local.ids[0]`. In the list itself, `local.sites[*].tags["Name"]` picks no element.
+        return True
     if loop := use.consuming_loop:
-        return loop.key_name is not None  # `{ for i, id in ids : var.zones[i] => id }`
+        # A loop with an index variable uses the positions, as in `{ for i, id in ids : var.zones[i] => id }`.
+        return loop.key_name is not None
     match use.consumer:
         case Call(name=name) if has_trait(name, Trait.PAIRS):
             return _is_paired(use)
@@ -207,13 +221,13 @@ def _takes_position(use: NodeContext, start: NodeContext) -> bool:
 
 
 def _is_paired(use: NodeContext) -> bool:
-    """Returns whether a call has another list as an argument, whose order may differ."""
+    """Returns whether the call around `use` has another argument that may be a list and isn't sorted by key."""
     others = [use.parent.inside(argument) for argument in children(use.parent.node) if argument is not use.node]
     return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
 
 
 def _is_sorted_by_key(context: NodeContext) -> bool:
-    """Returns whether a list has the order of `values`, as the `keys(x)` of `zipmap(keys(x), …)` does."""
+    """Returns whether a list comes from a function that sorts its result, such as `keys(x)` or `values(x)`."""
     match through_locals(context).node:
         case Call(name=name) | Traversal(source=Call(name=name)):
             return has_trait(name, Trait.SORTS)

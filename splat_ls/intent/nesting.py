@@ -19,9 +19,10 @@ def list_items(brackets: NodeContext) -> list[NodeContext]:
 
 
 def is_nesting_wanted(brackets: NodeContext) -> bool:
-    """Returns whether all uses of some brackets take a list of lists."""
+    """Returns whether every use of a tuple literal makes sense for a list of lists."""
     if isinstance(brackets.consumer, Tuple):
-        return True  # `[[x[*].id]]`
+        # Double brackets, as in `[[x[*].id]]`, are deliberate.
+        return True
     uses = list(direct_uses(brackets))
     return bool(uses) and all(_takes_lists(use) or _is_flattened_later(use) for use in uses)
 
@@ -43,9 +44,11 @@ def _takes_lists(use: NodeContext) -> bool:
     """Returns whether a use makes sense for a list of lists."""
     node = use.unwrapped.node
     if isinstance(node, Traversal) and not exact_address(node):
-        return True  # `local.nested[0]`
+        # A reference with further steps, such as `local.nested[0]`, can pick the inner list.
+        return True
     if use.is_dynamic_for_each:
-        return True  # `var.on ? [x[*].id] : []` makes one block or none.
+        # A `dynamic` block over `var.on ? [x[*].id] : []` nests the list on purpose, to make one block or none.
+        return True
     match use.consumer:
         case Call(name=name, expand=expand):
             is_unknown_function = signature(name) is None

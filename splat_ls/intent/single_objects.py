@@ -1,4 +1,4 @@
-"""Recognizes code that takes a single object for a list, or mistakes a nested block."""
+"""Recognizes code that treats a single object as a list, or confuses a nested block with an argument."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ from splat_ls.value.value import Value
 def is_one_object(value: Value) -> bool:
     """Returns whether a value is an object with fixed attributes, not one that serves as a map."""
     if value.is_closed:
-        return Kind.OBJECT in value.type.kinds  # `merge(host, { port = 22 })`
+        # A value whose possible keys are all known has fixed attributes, as `merge(host, { port = 22 })` does.
+        return Kind.OBJECT in value.type.kinds
     return value.type.kind is Kind.OBJECT and not value.element and not value.is_instance_map
 
 
@@ -26,13 +27,19 @@ def is_loop_over_object(context: NodeContext) -> bool:
     node = context.node
     if not isinstance(node, For):
         return False
+    # The loop must read an attribute of the object itself.
+    # Reading `.port` in a loop over `{ web = { port = 80 } }` is fine, because the members have that attribute.
     if not is_over_one_value(node, context.scope):
-        return False  # In `{ web = { port = 80 } }`, it's the members that have the attribute.
-    return from_for(node, context.source_text, context.scope) is not None  # The loop only reads that attribute.
+        return False
+    # The loop must also be simple enough to be written as `[aws_vpc.main.id]`.
+    return from_for(node, context.source_text, context.scope) is not None
 
 
 def is_assigned_block(context: NodeContext) -> bool:
-    """Returns whether a node is like the value of `root_block_device = { … }`, as Terraform 0.11 allowed it."""
+    """Returns whether a node is an object that's assigned to the name of a nested block.
+
+    Terraform 0.11 allowed `root_block_device = { … }` for `root_block_device { … }`.
+    """
     if not isinstance(context.node, Object) or context.consumer or called_name(context.placed):
         return False
     expected = expectation(context.module, context.placed).type
@@ -40,9 +47,10 @@ def is_assigned_block(context: NodeContext) -> bool:
 
 
 def intended_block(context: NodeContext) -> str | None:
-    """Returns the nested block that has a resource's argument with the type that's written, if the resource doesn't.
+    """Returns the name of the nested block in which a resource's top-level argument probably belongs.
 
-    The `trusted_key_groups` of a distribution are read-only objects, and those in `default_cache_behavior` are IDs.
+    That block has an argument of the same name, whose type fits the value. For example, the `trusted_key_groups` of a
+    CloudFront distribution are read-only objects. A list of IDs belongs in its `default_cache_behavior` block.
     """
     block, *nested = context.placed.blocks
     if nested or block.type != "resource" or len(block.labels) != 2:

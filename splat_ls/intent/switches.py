@@ -1,4 +1,9 @@
-"""Recognizes a switch, which is a block with one instance or none, and the code that only runs if it's on."""
+"""Recognizes blocks with at most one instance, and the code that only runs if that instance exists.
+
+`is_on` splits two conditions into facts: the block's `count` or `enabled`, and the guard of a node. The instance exists
+if the guard has all of the block's facts. For example, `count = var.a ? 1 : 0` needs the fact that `var.a` is true, and
+the guard of `x[0]` in `var.a && var.b ? x[0] : null` has that fact.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +39,7 @@ _Fact: TypeAlias = tuple[Expression | None, bool]
 """A condition, and whether it holds."""
 
 _MAX_STEPS: Final = 10
-"""How many operators and locals in a row are followed. Locals can form a cycle."""
+"""The maximum depth to which operators and locals are followed. Locals can form a cycle."""
 
 
 def is_switch(module: Module, block: Declaration) -> bool:
@@ -45,7 +50,7 @@ def is_switch(module: Module, block: Declaration) -> bool:
 
 
 def has_at_most_one(splat: Splat) -> bool:
-    """Returns whether a splat is of a single value, or of a block that has one instance or none."""
+    """Returns whether a splat's source is a single value, or a block with at most one instance."""
     if splat.role is Role.SINGLE:
         return True
     block = whole_block(splat.context, splat.site.source)
@@ -62,7 +67,10 @@ def is_switch_iteration(iteration: Iteration) -> bool:
 
 
 def is_on(context: NodeContext, block: Declaration) -> bool:
-    """Returns whether the code only runs if a block has its one instance: `var.on ? x[0].id : null`."""
+    """Returns whether a node is only evaluated if the optional instance of `block` exists.
+
+    With `count = var.on ? 1 : 0`, that's true of `x[0].id` in `var.on ? x[0].id : null`.
+    """
     module = context.module
     if not is_switch(module, block):
         return False
@@ -72,7 +80,10 @@ def is_on(context: NodeContext, block: Declaration) -> bool:
 
 
 def guarding_variables(context: NodeContext) -> set[str]:
-    """Returns the variables that can each keep the code from running: both in `var.a && !var.b ? x[0] : null`."""
+    """Returns the addresses of the variables that can each keep a node from being evaluated.
+
+    For `x[0]` in `var.a && !var.b ? x[0] : null`, these are `var.a` and `var.b`.
+    """
     addresses = [exact_address(condition) for condition, _ in _facts_at(context)]
     return {address for address in addresses if address and address.startswith("var.")}
 
@@ -91,15 +102,16 @@ def is_0_or_1(module: Module, count: Expression | None, steps: int = _MAX_STEPS)
 
 
 def _is_flag(variable: Declaration) -> bool:
-    """Returns whether a variable can only switch a block on or off. A default of 0 or 1 doesn't say that."""
+    """Returns whether a variable is a bool, or is validated to be 0 or 1. A default of 0 or 1 isn't enough."""
     match variable.expression("type"), variable.expression("default"):
         case (Variable(name="bool"), _) | (_, Keyword(name="true" | "false")):
-            return True  # Terraform 0.11 took `count = "${var.enabled}"`.
+            # Terraform 0.11 accepted a bool as a count, as in `count = "${var.enabled}"`.
+            return True
     return _allows_0_1(variable)
 
 
 def _allows_0_1(variable: Declaration) -> bool:
-    """Returns whether a validation says `contains([0, 1], var.n)`, unlike `contains([0], var.n % 2)`."""
+    """Returns whether a `validation` limits the variable to 0 and 1, as `contains([0, 1], var.n)` does."""
     for validation in variable.block.blocks:
         match validation.expression("condition"):
             case Call(name="contains", arguments=(Tuple(items=items), tested)):
@@ -114,10 +126,11 @@ def _facts_at(context: NodeContext) -> list[_Fact]:
 
 
 def _implied(module: Module, condition: Expression | None, truth: bool, steps: int = _MAX_STEPS) -> list[_Fact]:
-    """Returns the facts that follow if a condition is `truth`. A `count` is true unless it's 0."""
+    """Returns the facts that follow if `condition` evaluates to `truth`. A `count` is treated as true unless it's 0."""
     node = definition(module, condition)
     if steps == 0:
-        return [(node, truth)]  # A cycle, such as `on = !local.on`.
+        # Stop at the depth limit, because locals can form a cycle such as `on = !local.on`.
+        return [(node, truth)]
     implied = partial(_implied, module, steps=steps - 1)
     match node, truth:
         case Binary(operator="&&", left=left, right=right), True:

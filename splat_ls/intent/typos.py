@@ -1,4 +1,4 @@
-"""Finds the name that a misspelled or outdated name stands for."""
+"""Finds the intended name for a misspelled or outdated name."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
 
 
 def similar_attribute(value: Value, written: str) -> str | None:
-    """Returns the attribute that's one typo away from a name. None if there are several, or they're secret."""
+    """Returns the attribute that's one typo away from `written`. None if there are several, or the keys are secret."""
     similar = similar_names(written, attribute_names(value))
     if len(similar) == 1 and may_show(value, Detail.KEYS):
         return similar[0]
@@ -44,13 +44,16 @@ def similar_attribute(value: Value, written: str) -> str | None:
 
 
 def is_typo(value: Value, written: str) -> bool:
-    """Returns whether a name is a misspelled attribute of a value, and not a related name."""
+    """Returns whether `written` is a misspelled attribute of `value`. Another digit or a plural `s` isn't a typo."""
     known = similar_attribute(value, written)
     return known is not None and not _is_related(written, known)
 
 
 def is_misspelling(written: str, known: str) -> bool:
-    """Returns whether an address that's one typo away from a `known` one can hardly be meant as it's written."""
+    """Returns whether `written` is almost surely a typo for `known`, given that they're one typo apart.
+
+    Some pairs of similar names are usually deliberate, such as `var.zone_a` and `var.zone_b`.
+    """
     return not _is_related(written, known) and not _differs_in_short_word(_words(written), _words(known))
 
 
@@ -63,34 +66,45 @@ def _is_related(written: str, known: str) -> bool:
     edit = difference(written, known)
     changed = written[edit.span.start : edit.span.end] + edit.text
     if changed.isdecimal():
-        return True  # `ipv4_address` and `ipv6_address`
+        # Names that differ in a digit are related, like `ipv4_address` and `ipv6_address`.
+        return True
 
+    # An `s` at the end of a word makes a plural, as in `subnet_id` and `subnet_ids`.
+    # A second `s` doesn't, so `addres` is a typo for `address`.
     ends_word = written[edit.span.end :][:1] in ("", "_")
-    is_double_s = written[: edit.span.start].endswith("s")  # `addres` is a typo.
-    return changed == "s" and ends_word and not is_double_s  # `subnet_id` and `subnet_ids`
+    is_double_s = written[: edit.span.start].endswith("s")
+    return changed == "s" and ends_word and not is_double_s
 
 
 def is_other_short_word(value: Value, written: str) -> bool:
-    """Returns whether a typo is in a word so short that the other letter may be meant."""
+    """Returns whether `written` differs from the similar attribute of `value` in a very short word.
+
+    Such a difference may be deliberate, as in `zone_a` and `zone_b`.
+    """
     known = similar_attribute(value, written) or written
     return _differs_in_short_word(written.lower().split("_"), known.lower().split("_"))
 
 
 def _differs_in_short_word(written: list[str], known: list[str]) -> bool:
+    """Returns whether a letter is replaced in a word so short that the result is probably another word."""
     for ours, theirs in zip(written, known, strict=False):
         if len(ours) != len(theirs) or sorted(ours) == sorted(theirs):
-            continue  # `di` is a typo for `id`.
+            # Missing, extra or swapped letters are typos even in a short word, such as `di` for `id`.
+            continue
         if len(ours) <= 2:
-            return True  # `zone_a` and `zone_b`
+            # With one or two letters, any replacement makes another word, as in `zone_a` and `zone_b`.
+            return True
         if len(ours) == 3 and ours[0] != theirs[0]:
-            return True  # `uid` and `gid`
+            # With three letters, only a different first letter makes another word, as in `uid` and `gid`.
+            return True
     return False
 
 
 def _is_one_typo_away(written: str, name: str) -> bool:
-    """Returns whether two names differ in one character, in the order of two, or only in case."""
+    """Returns whether two names differ at most in one character or in a swap of two neighbors. Case is ignored."""
     if min(len(written), len(name)) < 2:
-        return False  # `a` isn't a typo for `b`.
+        # Single letters are never typos, or `a` would be a typo for `b`.
+        return False
     written = written.lower()
     name = name.lower()
     middle = len(written) // 2
