@@ -18,13 +18,16 @@ from splat_ls.syntax.nodes import IndexStep, Template, Tuple
 def bracket_fixes(context: NodeContext, node: Tuple) -> Iterator[Fix | None]:
     """Yields the fixes that make one flat list of the items in brackets."""
     items = [context.inside(item) for item in node.items]
-    items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]  # `"${x}"` is `x`.
+    # Unwrap strings that are only an interpolation, because `"${x}"` has the value of `x`.
+    items = [item.unwrapped if isinstance(item.node, Template) else item for item in items]
     if unbracketed := without_brackets(items[0], current_syntax(items[0])):
         yield proven(unbracketed)
+        # A list of lists, such as `x[*].ips`, is still nested without the brackets, so also offer `flatten`.
         if items[0].value().each.is_sequence:
-            yield replace_node(context, f"flatten({current_syntax(items[0])})")  # `[x[*].ips]`
+            yield replace_node(context, f"flatten({current_syntax(items[0])})")
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
-            # With the same `count`, `[nic[*].id]` may well mean `[nic[count.index].id]`.
+            # The brackets may be right and the splat wrong, so also offer to pick one element.
+            # If the enclosing block has the same `count` as `nic`, then `[nic[*].id]` may mean `[nic[count.index].id]`.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
             yield from map(alternative, likely_element(splat.context, splat.site.source, splat.each_code))
         return
@@ -35,7 +38,7 @@ def bracket_fixes(context: NodeContext, node: Tuple) -> Iterator[Fix | None]:
 
 
 def _lists_instances(items: Sequence[NodeContext]) -> bool:
-    """Returns whether the items are like `[x[*].ip, x[1].ip]`, where the star probably stands for an index."""
+    """Returns whether the items are like `[x[*].ip, x[1].ip]`, where `[*]` was probably meant to be an index."""
     references = [reference for item in items if (reference := block_reference(item))]
     picked = {reference.block for reference in references if isinstance(reference.key, IndexStep)}
     return any(reference.block in picked and not isinstance(reference.key, IndexStep) for reference in references)
@@ -44,12 +47,12 @@ def _lists_instances(items: Sequence[NodeContext]) -> bool:
 def _flat_lists(context: NodeContext, items: Sequence[NodeContext]) -> Iterator[Fix | None]:
     if all(item.value().type.kinds for item in items):
         yield replace_node(context, f"concat({', '.join(_lists(items))})")
-    # This keeps comments, takes sets, and works whether or not an item of unknown type is a list.
+    # Unlike `concat`, `flatten` keeps the comments, accepts sets, and works for items of unknown type.
     yield replace_node(context, f"flatten({context.text})")
 
 
 def _lists(items: Sequence[NodeContext]) -> Iterator[str]:
-    """Yields the code of the items that are lists, and of the other items between them in brackets."""
+    """Yields the arguments for `concat`. Lists stay as they are, and each run of other items gets brackets."""
     for is_list, group in groupby(items, lambda item: item.value().is_sequence):
         codes = [current_syntax(item) for item in group]
         if is_list:

@@ -11,8 +11,12 @@ from splat_ls.value.value import Nullness
 
 
 def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix | None:
-    """Returns the fix for `var.hosts[*].name == "web"`."""
-    if single.value().data == "":  # That's meant as a test for emptiness.
+    """Returns the fix that uses `contains` instead of comparing the list `many` with the value `single`.
+
+    For example, `var.hosts[*].name == "web"` becomes `contains(var.hosts[*].name, "web")`.
+    """
+    # A comparison with `""` is meant to test whether the list is empty.
+    if single.value().data == "":
         code = f"length({many.text}) {operator} 0"
     elif operator == "==":
         code = f"contains({many.text}, {single.text})"
@@ -24,21 +28,22 @@ def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix |
 def with_same_types(list_side: NodeContext, operator: str, tuple_side: NodeContext) -> Fix | None:
     """Returns the fix that compares two lists or two lengths, None if the elements have different types too."""
     if tuple_side.value().length == 0:
-        # `tolist([])` has no element type, so it isn't equal to an empty list of strings.
+        # Compare the length with 0. `tolist([])` has no element type, so it doesn't equal an empty list of strings.
         return replace_node(list_side.parent, f"{_length(list_side)} {operator} 0")
     element = list_side.value().type.element
     items = tuple_side.value().type.items or ()
     if element and element.is_exact and any(item != element for item in items):
-        return None  # `var.ports == ["80"]`
+        # `tolist` doesn't help if the element types differ, as when a list of numbers is compared with `["80"]`.
+        return None
     comparison = tuple_side.parent
     return replace_node(comparison, with_replaced(comparison, {tuple_side.span(): f"tolist({tuple_side.text})"}))
 
 
 def _length(list_side: NodeContext) -> str:
-    """Returns the code for the length of a list, which is 0 for a null default."""
+    """Returns the code for the length of a list. If the list is null by default, the code treats null as empty."""
     code = list_side.text
     if splat := plain_splat(list_side):
-        # `var.disks[*].name` is as long as `var.disks`.
+        # Drop the splat, because `var.disks[*].name` is as long as `var.disks`.
         code = list_side.placed.text_of(unwrap(splat.site.source))
     if list_side.value().null is Nullness.DEFAULT:
         code = f"coalesce({code}, [])"

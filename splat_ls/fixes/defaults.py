@@ -20,7 +20,7 @@ from splat_ls.value.value import Tristate
 
 
 def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
-    """Yields the candidates for a value that a call leaves null, empty or without an instance."""
+    """Yields the candidates for a failure in a called module, where a value is null or empty, or has no instance."""
     context = site.context
     null = failing_null(site)
     if reference := missing_instance(site):
@@ -32,7 +32,8 @@ def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
     elif site.step is None and is_switched_off(site):
         yield from empty_splat_fixes(context)
     elif site.step and {use.guard.reach for use in final_uses(context)} == {Tristate.NO}:
-        # Only blocks that are switched off read `role = var.role_arns[0]`. Otherwise, `try` would hide a mistake.
+        # Only offer `try` if every use of the value is unreachable, because it would hide a real mistake otherwise.
+        # An example is a local `role = var.role_arns[0]` whose readers are all switched off.
         yield replace_node(context, f"try({context.text}, null)")
     yield null_filter_fix(context, site)
 
@@ -43,12 +44,15 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     if context.is_in_string or refuses_null(context):
         return
     is_optional = is_switch(context.module, reference.block)
-    key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1  # Then the block is the instance.
+    # The splat replaces the instance key. A reference to a block with `enabled` has no key to replace.
+    key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1
     every = f"{reference.block_code}[*]{reference.steps_code(skip=key_length)}"
     if is_optional and context.is_alone_in_brackets:
         yield proven(without_brackets(context, every))
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
-        return  # Nobody means `[null, "a"]` by `[x[0].id, "a"]`, and operators and steps fail for null, too.
+        # Offer nothing where null doesn't help.
+        # Operators and steps fail for null, and the author of `[x[0].id, "a"]` doesn't want `[null, "a"]`.
+        return
     elif is_optional:
         yield _unless_required(proven(replace_node(context, f"one({every})")), context)
     else:
@@ -56,9 +60,10 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
 
 
 def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
-    """Keeps a fix that gives null out of the message if a provider gets that: `policy_arn = x[0].arn`.
+    """Demotes a fix to a guess if its result, which may be null, becomes a provider's argument.
 
-    Null fails if the argument is required, and the providers' tables don't say which are.
+    Null fails for a required argument, as in `policy_arn = one(x[*].arn)`.
+    The provider tables don't say which arguments are required.
     """
     for use in direct_uses(replaced):
         block = use.placed.blocks[0]
@@ -69,7 +74,7 @@ def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
 
 
 def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
-    """Yields the fixes for the splat in `element(x[*].id, 0)`."""
+    """Yields the fixes that make `element(x[*].id, 0)` null if `x` is empty. `context` is the splat."""
     match context.consumer:
         case Call(name="element", arguments=(_, index)):
             call = context.outer.parent
@@ -80,7 +85,7 @@ def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
 
 
 def null_collection_fix(context: NodeContext) -> Fix | None:
-    """Returns the fix that takes an empty collection for null in `length(var.names)`."""
+    """Returns the fix that falls back to an empty collection, as in `length(coalesce(var.names, []))`."""
     empty = "{}" if context.value().is_map else "[]"
     return proven(replace_node(context, f"coalesce({context.text}, {empty})"))
 
@@ -116,21 +121,24 @@ def null_filter_fix(context: NodeContext, site: FailureSite) -> Fix | None:
 
 
 def null_splat_fix(splat: Splat) -> Fix | None:
-    """Returns the fix that takes an empty list for null in `var.disks[*].size`."""
+    """Returns the fix that writes `var.disks[*].size` as `coalesce(var.disks, [])[*].size`."""
     if splat.site.outer:
-        return None  # No call fits into `var.pools[*].taints[*].key`.
+        # `coalesce` can't wrap the source of a nested splat, such as the `taints` in `var.pools[*].taints[*].key`.
+        return None
     source = f"coalesce({splat.source_code}, [])"
     match splat.site.rest:
         case ():
             return proven(replace_node(splat.context, f"{source}[*]{splat.each_code}"))
         case (IndexStep(), *_):
-            return None  # `var.disks.*.size[0]` fails for an empty list, too.
-    # The `.*` of `var.disks.*.size[*]` has to stay.
+            # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
+            return None
+    # Replace only the source, and keep the legacy splat.
+    # In `var.disks.*.size[*]`, writing `[*]` for `.*` would apply the last step to each element.
     return proven(replace_node(splat.context, source, splat.site.source))
 
 
 def refuses_null(context: NodeContext) -> bool:
-    """Returns whether a node is an argument of a function that doesn't take null there."""
+    """Returns whether a node is a function argument that must not be null."""
     if context.consuming_function in ("format", "formatlist"):
         return True  # Their signatures allow null, but `%s` doesn't.
     parameter = parameter_for(context)

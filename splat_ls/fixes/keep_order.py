@@ -16,7 +16,7 @@ from splat_ls.text.record import replace
 def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | None:
     """Returns a loop that applies steps to a block's instances, in the order of the list that their keys come from.
 
-    None if there's no such list, or if `values` would do as well.
+    None if there's no such list, if the list is already sorted, or if the order doesn't matter.
     """
     block = whole_block(context, source)
     if block is None or context.placed.blocks[0].type == "run":
@@ -49,7 +49,8 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
         yield proven(replace_node(context, values + rest))
         return
 
-    # Only "Update all references" knows that the block had `count`, and so which order callers and states expect.
+    # `--unsafe` applies neither fix, because the right order depends on whether the block used to have `count`.
+    # "Update all references" runs after such a change, so it applies the fix that keeps the order.
     by_key = replace_node(context, values + rest, remark=SORTED_BY_KEY)
     in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)
@@ -68,7 +69,9 @@ def key_at_position(reference: BlockReference) -> str | None:
     match keys:
         case KeyList(source=NodeContext(node=Tuple(items=items)), loop=None) if number is not None:
             if number not in range(len(items)):
-                return None  # `x[2]`, with `toset(["eu", "us"])`
-            return keys.source.one_line_of(items[number])  # `"eu"` instead of `["eu", "us"][0]`
+                # The index is out of range, as `x[2]` is with `for_each = toset(["eu", "us"])`.
+                return None
+            # For a literal list, return the item itself: `"eu"` instead of `["eu", "us"][0]`.
+            return keys.source.one_line_of(items[number])
     index = reference.steps_code(end=reference.at + 1)
     return keys.code + index + keys.key_steps

@@ -17,7 +17,7 @@ _CLOSING: Final = frozenset({"RPAR", "RBRACK", "RBRACE", "CLOSE_SEQUENCE"})
 
 
 def keep_formatted(text: str, edits: tuple[TextEdit, ...]) -> tuple[TextEdit, ...]:
-    """Extends the edits of a file or section so that it stays formatted, if it was.
+    """Extends `edits` so that `text`, a file or section, stays formatted. Unformatted text isn't reformatted.
 
     An edit can change the alignment of the `=` and the comments on neighboring lines.
     """
@@ -37,7 +37,8 @@ def formatted(text: str, margin: str = "") -> str:
             line_start = text.rfind("\n", 0, line[0].start) + 1
             edits.append(TextEdit(Span(line_start, line[0].start), margin + "  " * level))
         for first, second in pairwise(line):
-            # Keywords are spaced like other names: `in(a)`, `if[a]`. The only exception is `in [a]`.
+            # Remove the space between a keyword and a bracket. `tofu fmt` treats keywords like other names, so it
+            # writes `in(a)` and `if[a]`. The only exception is `in [a]`.
             if (first.text, second.text) in (("in", "("), ("if", "("), ("if", "[")):
                 edits.append(TextEdit(Span(first.end, second.start), ""))
     text = apply_edits(text, edits)
@@ -51,7 +52,7 @@ def indentation_levels(text: str) -> list[int]:
 
 
 def _lines(text: str) -> Sequence[_Line]:
-    """Returns the tokens of each line. Line breaks in heredocs and block comments don't start a new one."""
+    """Returns the tokens of each line. Line breaks inside heredocs and block comments are ignored."""
     lines: list[list[Token]] = [[]]
     for token in tokens_with_trivia(text):
         if token.type in ("NEWLINE", "LINE_BREAK"):
@@ -62,7 +63,7 @@ def _lines(text: str) -> Sequence[_Line]:
 
 
 def _levels(lines: Sequence[_Line]) -> Iterator[int]:
-    """Yields the level of each line. All brackets that one line leaves open count as one level."""
+    """Yields the indentation level of each line. A line adds one level, however many brackets it leaves open."""
     opened_on: list[int] = []
     for number, line in enumerate(lines):
         balance = _balance(line)
@@ -78,7 +79,7 @@ def _balance(tokens: Sequence[Token]) -> int:
 
 
 def _aligned(text: str, find: Callable[[_Line], int]) -> str:
-    """Aligns one token of consecutive lines. `find` returns its index, or 0 if a line has none."""
+    """Aligns a token, such as `=`, across consecutive lines. `find` returns its index in a line, or 0 for none."""
     edits: list[TextEdit] = []
     for _, lines in groupby(_lines(text), lambda line: find(line) > 0):
         gaps = [Span(line[at - 1].end, line[at].start) for line in lines if (at := find(line))]
@@ -92,7 +93,8 @@ def _equals_sign(line: _Line) -> int:
     """Returns the index of the `=` to align, 0 if there's none."""
     at = next((at for at, token in enumerate(line) if token.type == "EQUAL"), 0)
     if _balance(line[at:]):
-        return 0  # A value that goes on in the next line isn't aligned: `tags = {`.
+        # The `=` isn't aligned if the value continues on the next line, as after `tags = {`.
+        return 0
     return at
 
 

@@ -1,4 +1,4 @@
-"""Tells where the null of `one(…)` would only move a failure."""
+"""Finds the uses that fail for null. A fix with `one(…)` doesn't help them, because `one([])` is null."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from splat_ls.syntax.nodes import Conditional, Object, ObjectItem
 
 
 def template_uses(context: NodeContext) -> list[NodeContext]:
-    """Returns the objects that pass a value to a template as an attribute, also through locals."""
+    """Returns the arguments of `templatefile` or `templatestring` through which a value reaches a template.
+
+    For `x.id` in `templatefile(path, { id = x.id })`, that's the object. Locals are followed.
+    """
     uses = final_uses(context, passes_on=_keeps_attribute)
     return [use for use in uses if use.consuming_function in ("templatefile", "templatestring")]
 
@@ -17,7 +20,7 @@ def template_uses(context: NodeContext) -> list[NodeContext]:
 def null_fails_at(context: NodeContext) -> bool:
     """Returns whether a node goes into a string, a template or a function that refuses null.
 
-    The readers of a local don't count, because they may only run if the local isn't null.
+    If the node is in a local, the local's readers are ignored, because they may only run if it isn't null.
     """
     if context.is_in_string or refuses_null(context):
         return True
@@ -25,5 +28,5 @@ def null_fails_at(context: NodeContext) -> bool:
 
 
 def _keeps_attribute(use: NodeContext) -> bool:
-    """Returns whether a node's consumer builds or picks an object. In `concat(x.id, …)`, a list is meant instead."""
+    """Returns whether a node's consumer passes the value on unchanged, possibly as an attribute of an object."""
     return isinstance(use.consumer, ObjectItem | Object | Conditional) or use.consuming_function == "merge"

@@ -15,7 +15,10 @@ from splat_ls.value.value import unknown_value
 
 
 def undeclared_keys(literal: Object, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
-    """Yields each item that an object type lacks, with its name and the unset attribute that it may be a typo for."""
+    """Yields `(item, name, meant)` for each key of `literal` that `type_` doesn't declare.
+
+    `meant` is the declared but unset attribute that's one typo away from `name`, or None.
+    """
     declared = type_.attributes or {}
     items = {key_name(item): item for item in literal.items}
     unset = {name: member for name, member in declared.items() if name not in items}

@@ -1,4 +1,4 @@
-"""Fixes for a list where one value belongs."""
+"""Fixes that pick one element of a list where a single value is expected."""
 
 from __future__ import annotations
 
@@ -19,7 +19,10 @@ from splat_ls.syntax.nodes import Expression, For, Interpolation, Traversal, Tup
 
 
 def own_element(context: NodeContext, collection: Expression, steps: str) -> Iterator[Fix | None]:
-    """Yields the fixes that pick the element that belongs to the instance, loop or condition around a node."""
+    """Yields the fixes that pick the element of `collection` that the enclosing block, loop or condition implies.
+
+    `steps` is the code to append to the element. With `.id`, a fix may be `x[count.index].id` or `each.value.id`.
+    """
     if has_self(context) and is_own_block(context, collection):
         yield replace_node(context, f"self{steps}")
     module = context.module
@@ -27,7 +30,8 @@ def own_element(context: NodeContext, collection: Expression, steps: str) -> Ite
         if canonical(module, iteration.source.node) != canonical(module, collection):
             continue
         if whole_block(context, collection):
-            continue  # Instances are picked by their key: `x[each.key].id`.
+            # Skip a block's instances, which are picked by key below: `x[each.key].id` rather than `each.value.id`.
+            continue
         if not is_in_same_string(context, iteration.element_code):
             yield proven(replace_node(context, iteration.element_code + steps))
     for key in own_keys(context, collection):
@@ -47,7 +51,10 @@ def likely_element(context: NodeContext, collection: Expression, steps: str) -> 
 
 
 def own_instance(splat: Splat) -> Fix | None:
-    """Returns the fix that writes `x[each.key].id` for `element(x[*].id, count.index)`, if `x` has the block's keys."""
+    """Returns the fix that writes `element(x[*].id, count.index)` as `x[each.key].id`.
+
+    None unless the enclosing block iterates over the keys of `x`.
+    """
     context = splat.context
     site = splat.site
     if "each.key" not in own_keys(context, site.source):
@@ -65,7 +72,10 @@ def own_instance(splat: Splat) -> Fix | None:
 
 
 def is_in_same_string(context: NodeContext, code: str) -> bool:
-    """Returns whether the string around a node already has some code, as `"${zone} of ${var.zones}"` has `zone`."""
+    """Returns whether the string around a node already interpolates `code`.
+
+    A fix shouldn't repeat that code: in `"${zone} of ${var.zones}"`, `var.zones` isn't meant to be `zone`.
+    """
     if not context.is_in_string:
         return False
     parts = children(context.outer.parent.node)
@@ -82,15 +92,17 @@ def one_value_fixes(context: NodeContext) -> Iterator[Fix | None]:
         case Tuple(items=(item,)):
             yield without_brackets(context.inside(item), context.placed.text_of(item))
         case For(braces=False, condition=condition) if condition:
-            yield replace_node(context, f"one({context.text})")  # The loop searches for one element.
+            # A loop with an `if` is probably a search for one element.
+            yield replace_node(context, f"one({context.text})")
     splat = plain_splat(context)
     if splat is None:
         yield from own_element(context, context.expression, steps="")
         return
-    yield from own_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with the same `count`
+    yield from own_element(context, splat.site.source, splat.each_code)
     if has_at_most_one(splat):
         if context.enclosing_try or null_fails_at(context):
-            # The null of `one` would skip the fallback of `try`, or fail next.
+            # Prefer `[0]` here, because `one` returns null for an empty list.
+            # That null would fail in the consumer, or wouldn't trigger the fallback of `try`.
             yield proven(replace_node(context, f"{splat.source_code}[0]{splat.each_code}"))
         yield proven(replace_node(context, f"one({context.text})"))
-    yield from likely_element(context, splat.site.source, splat.each_code)  # `x[count.index].id` with another `count`
+    yield from likely_element(context, splat.site.source, splat.each_code)

@@ -1,4 +1,7 @@
-"""Says where a fix edits, if that isn't the underlined code. Whoever pasted the advice there would break it."""
+"""Describes which code a fix replaces, if that isn't the underlined code.
+
+Without a phrase such as "for the whole call", a user might paste the replacement over the underlined code.
+"""
 
 from __future__ import annotations
 
@@ -11,9 +14,10 @@ from splat_ls.text.record import replace
 
 
 def with_place(fix: Fix, subject: NodeContext) -> Fix:
-    """Returns a fix with the words for its place, unless it replaces the node that a finding underlines."""
+    """Returns `fix` with its `place` set, unless it replaces exactly `subject`, the underlined node."""
     if fix.applicability is Applicability.GUESS:
-        return fix  # It's only in a menu, which applies it.
+        # A guess needs no `place`: it only appears in an editor's menu, and the editor makes the edit.
+        return fix
     if fix.original in (subject.one_line_of(), subject.unwrapped.one_line_of(), subject.outer.one_line_of()):
         return fix
     if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:
@@ -23,7 +27,7 @@ def with_place(fix: Fix, subject: NodeContext) -> Fix:
         code = subject.one_line_of(parent)
         if code == fix.original:
             if isinstance(parent, Call) and has_inner_call:
-                # In `element(concat(a, b), 0)`, "the whole call" could be either.
+                # Name the function if calls are nested. In `element(concat(a, b), 0)`, "the whole call" is ambiguous.
                 return replace(fix, place=f"for the {as_code(parent.name)} call")
             return replace(fix, place=f"for the whole {_noun(parent)}")
         if len(code) > len(fix.original):

@@ -27,21 +27,23 @@ from splat_ls.value.value import Provenance
 
 
 def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
-    """Yields the fixes that correct a name, or read it from the element that has it."""
+    """Yields the fixes that correct an attribute's name, or read the attribute from another value that has it."""
     context = site.context
     node, at = site.position
     assert site.name is not None
     steps = equivalent_steps(node, context.source_text, at)
     own = binding_iteration(context)
 
-    # The name may belong to the element: `disk.name`, `each.key.name`, or `each.value.name` in a `dynamic` block.
+    # Try to read the attribute from the element of an enclosing loop or block. For example, `each.key.name` may mean
+    # `each.value.name`. Inside `dynamic "disk"`, both `disk.name` and `each.value.name` may mean `disk.value.name`.
     if own and (at == 0 or (at == 1 and own.is_block)):
         innermost, *outer = iterations(context)
         yield from map(proven, _from_element(site, [own, innermost], steps))
         if not site.is_typo:
             yield from _from_element(site, outer, steps)
 
-    # A loop variable is the element itself. Only `each` and iterators have a `value`, so `s.value.zone` is `s.zone`.
+    # Drop `.value` after the variable of a `for`, because only `each` and iterators have that attribute.
+    # In `for s in …`, `s.value.zone` means `s.zone`.
     if own and not own.is_block and at == 0 and site.name == "value" and not site.is_typo:
         yield _without_value(site, own)
 
@@ -58,49 +60,65 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         if site.is_typo and not is_other_short_word(site.failure.actual, site.name):
             yield proven(fix)
         else:
-            yield fix  # `members` may be something else than `member`, and `gid` than `uid`.
+            # The fix is manual if the two names may mean different things.
+            # Examples are `member` and `members`, or `uid` and `gid`.
+            yield fix
     elif site.iterator:
         yield _with_value(site)
 
 
 def _with_value(site: FailureSite) -> Fix | None:
-    """Returns the fix for `disk.size`, where the element's type is unknown, so that any name passes after `value`."""
+    """Returns the fix that writes `disk.size` as `disk.value.size`, where `disk` is an iterator or `each`.
+
+    If the element's type is unknown, validation accepts any name after `value`.
+    So this function has to recognize a `value` that's unfinished, misplaced or misspelled.
+    """
     context = site.context
     node, _ = site.position
     assert site.name is not None
     steps = partial(equivalent_steps, node, context.source_text)
     element = f"{site.iterator}.value"
     if "value".startswith(site.name):
-        return replace_node(context, element + steps(1))  # `disk.val`
+        # Complete an unfinished name, such as `disk.val`.
+        return replace_node(context, element + steps(1))
     for at, step in enumerate(node.steps):
         if step_name(step) == "value":
-            moved = replace_node(context, element + steps(0, at) + steps(at + 1))  # `disk.limits.value.size`
-            return guess(moved, "if it's misplaced") if step is node.steps[-1] else moved  # A tag has a `value` too.
+            # Move a later `value` to the front: `disk.limits.value.size` becomes `disk.value.limits.size`.
+            moved = replace_node(context, element + steps(0, at) + steps(at + 1))
+            # As the last step, `value` may be a real attribute, as in `disk.tag.value`. Moving it is then a guess.
+            return guess(moved, "if it's misplaced") if step is node.steps[-1] else moved
     fix = replace_node(context, element + steps(0))
     if get_close_matches(site.name, ["value"]):
-        return guess(fix, "if it's an attribute")  # `disk.slue.size` may be a garbled `disk.value.size`.
+        # Inserting `value` is only a guess if the name resembles it: `disk.slue.size` may mean `disk.value.size`.
+        return guess(fix, "if it's an attribute")
     return proven(fix)
 
 
 def _without_value(site: FailureSite, loop: Iteration) -> Fix | None:
-    """Returns the fix for `s.value.zone`, where `s` is a variable of a `for`."""
+    """Returns the fix that writes `s.value.zone` as `s.zone`, where `s` is a variable of a `for`."""
     node, _ = site.position
     steps = equivalent_steps(node, site.context.source_text, 1)
     fix = replace_node(site.context, loop.element_code + steps)
     if not steps and site.failure.actual.is_map:
-        return guess(fix, "the whole element")  # `tag.value` may just as well mean an attribute with another name.
+        # If `tag` is an object, a bare `tag.value` may also mean one of its attributes, so the fix is a guess.
+        return guess(fix, "the whole element")
     return fix
 
 
 def _holds_attribute(splat: Splat, name: str) -> bool:
-    """Returns whether a splat is like `var.subnet_ids[*].id`, whose strings are the attribute's values already."""
+    """Returns whether a splat reads the attribute `name` from a list that already holds that attribute's values.
+
+    For example, the elements in `var.subnet_ids[*].id` are already IDs.
+    """
     source = splat.source_value
     if not source.is_sequence or not source.each.is_primitive or len(splat.site.each_steps) != 1:
         return False
     match source.provenance_within:
         case Provenance(node=Traversal(steps=(*_, last)) | For(body=Traversal(steps=(*_, last)))):
             if read := step_name(last):
-                return read.endswith(name)  # `subnets = aws_subnet.private[*].id`
+                # If a splat or `for` built the list, its last step names the elements: `aws_subnet.a[*].id` holds IDs.
+                return read.endswith(name)
+    # Otherwise, go by the list's name, such as `subnet_ids`.
     return splat.source_text.endswith(f"{name}s")
 
 
@@ -112,23 +130,26 @@ def _from_element(site: FailureSite, candidates: Iterable[Iteration], steps: str
 
 
 def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
-    """Yields the fixes for `list.name`."""
+    """Yields the fixes for an attribute that's read from a list instead of its elements, as in `var.hosts.name`."""
     context = site.context
     node, at = site.position
     collection = prefix(node, at)
     code = context.placed.text_of(collection)
     if site.name == "*":
-        yield replace_node(context, "[*]", site.step)  # `list["*"]`
+        # `list["*"]` is an attempt at a splat.
+        yield replace_node(context, "[*]", site.step)
         return
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
     element = site.failure.actual.each
-    # In a `list(map(string))`, any name passes for a key, as the `keys` of `var.tags.keys` does.
+    # The splat is a manual fix if the elements are maps that may lack the key, because validation accepts any key.
+    # For a `list(map(string))`, `var.tags.keys` probably doesn't mean `var.tags[*].keys`.
     may_lack_name = element.type.kind is Kind.MAP and site.name not in (element.names or ())
     proven_if_known = manual if may_lack_name else proven
     if site.splat:
         if is_nested_block(context, collection):
-            yield proven(replace_node(context, f"{code}[0]{steps}"))  # `x[*].root_block_device.volume_id`
+            # Most nested blocks occur once, so prefer `[0]`, as in `x[*].root_block_device[0].volume_id`.
+            yield proven(replace_node(context, f"{code}[0]{steps}"))
         yield proven_if_known(replace_node(context, every))
         yield proven_if_known(replace_node(context, f"flatten({every})"))
     else:
@@ -136,14 +157,15 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield from own_element(context, collection, steps)
         yield from likely_element(context, collection, steps)
         for_all = replace_node(context, every)
-        # `length(var.hosts.nics)` may be meant to count NICs, not hosts.
+        # Inside `length`, the fix is manual. `length(var.hosts[*].nics)` counts hosts, but NICs may be meant.
         yield for_all if context.consuming_function == "length" else proven_if_known(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
         if site.failure.actual.length == 1:
             yield proven(replace_node(context, f"{code}[0]{steps}"))
         if Kind.SET in site.failure.actual.type.kinds:
-            yield replace_node(context, f"one({every})")  # A set has no first element.
+            # Offer `one` for a set, because `[0]` fails on sets.
+            yield replace_node(context, f"one({every})")
     yield first_element(context, collection, steps)
 
 
@@ -160,7 +182,7 @@ def _steps_into_loop(site: FailureSite) -> Fix | None:
 
 
 def _is_search(node: Expression | None) -> bool:
-    """Returns whether a list is like `[for host in var.hosts : host if host.is_primary]`, which may lack a `one`."""
+    """Returns whether a list is a `for` with an `if`, which may be meant to find a single element."""
     return isinstance(node, For) and node.condition is not None
 
 
@@ -175,13 +197,16 @@ def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     is_first = number_of(node.steps[at]) == 0
 
     if site.splat is None:
-        # The author of `toset(x[*].id)[0]` knows that there are several.
+        # Don't offer `one` for a set that a function returns, unless it's known to have one element.
+        # The author of `toset(x[*].id)[0]` expects several elements.
         is_converted = isinstance(definition(context.module, collection), Call)
         only = replace_node(context, f"one({code}{for_all})")
         if is_first and site.failure.actual.length == 1:
             yield proven(only)
         elif is_first and not is_converted:
-            yield only  # It fails for `domain_validation_options` once the certificate has a second name.
+            # The fix is manual, because `one` fails if the set has several elements.
+            # For example, a certificate's `domain_validation_options` has an element for each domain name.
+            yield only
         yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
     yield guess(replace_node(context, code + for_all), "all elements")
 
@@ -195,7 +220,8 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     before = splat.steps_code(splat.site.marker + 1, at)
     after = splat.steps_code(at + 1)
     if splat.always_wraps:
-        yield proven(replace_node(site.context, source + before + after))  # `aws_vpc.main[*].id[0]`
+        # A single value needs neither the splat nor the index: `aws_vpc.main[*].id[0]` becomes `aws_vpc.main.id`.
+        yield proven(replace_node(site.context, source + before + after))
     if splat.role is Role.LIST and Kind.SET not in splat.source_value.type.kinds:
         yield proven(index_first(splat, at))
     yield proven(replace_node(site.context, f"({source}[*]{before}){splat.steps_code(at)}"))

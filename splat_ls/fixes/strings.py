@@ -12,16 +12,17 @@ from splat_ls.text.span import Span
 
 
 def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
-    """Yields the fixes that use all elements of an interpolated list, whose code is `code`."""
+    """Yields the fixes that use all elements of an interpolated list. `code` is the HCL to write for the list."""
     parent = context.outer.parent
     template = parent.node
     if isinstance(template, Template) and not template.heredoc and parent.is_alone_in_brackets:
-        # `["${x[*].ip}/32"]` means several strings. Joining them would give one broken address.
+        # If the string is alone in brackets, as in `["${x[*].ip}/32"]`, make one string for each element.
+        # Joining the elements would give one broken address.
         if strings := _string_for_each_element(parent, template, {context.span(): code}):
             yield for_update(replace_node(parent.outer.parent, strings))
         return
     if isinstance(template, Template) and isinstance(parent.consumer, Tuple):
-        # `["10.0.0.0/8", "${x[*].ip}/32"]`
+        # Next to other items, as in `["10.0.0.0/8", "${x[*].ip}/32"]`, the new list of strings also needs `flatten`.
         strings = _string_for_each_element(parent, template, {context.span(): code})
         if strings and _is_part_of_word(context):
             brackets = parent.outer.parent
@@ -35,7 +36,10 @@ def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
 
 
 def _string_for_each_element(context: NodeContext, template: Template, codes: Mapping[Span, str]) -> str | None:
-    """Returns a template as a call of `formatlist` or `concat`. `codes` replace some of its interpolations."""
+    """Returns a call to `formatlist` or `concat` that makes a list of strings from a template, if that's possible.
+
+    `codes` maps the span of an interpolated expression to the code of the list that replaces it.
+    """
     pattern = ""
     arguments = []
     has_only_lists = True
@@ -46,14 +50,16 @@ def _string_for_each_element(context: NodeContext, template: Template, codes: Ma
             case Interpolation(expression=expression, strip_before=False, strip_after=False):
                 span = context.span(unwrap(expression))
                 if span not in codes and context.value(expression).error:
-                    return None  # In `"${x.id}, ${var.ids}"`, it's open whether `x.id` will be a list.
+                    # Give up if another interpolation fails, because it may or may not be a list once it's fixed.
+                    return None
                 pattern += "%s"
                 arguments.append(codes.get(span, context.placed.text_of(expression)))
                 has_only_lists &= span in codes or context.value(expression).is_sequence
             case _:
                 return None
     if has_only_lists and all(item.strip() == "%s" for item in pattern.split(",")):
-        return f"concat({', '.join(arguments)})"  # `["${a[*].id}, ${b[*].id}"]`
+        # A string of comma-separated lists, as in `["${a[*].id}, ${b[*].id}"]`, is meant to concatenate them.
+        return f"concat({', '.join(arguments)})"
     return f'formatlist("{pattern}", {", ".join(arguments)})'
 
 
