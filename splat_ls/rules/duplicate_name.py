@@ -52,7 +52,8 @@ variable "zone" {
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         if block.type not in LABELS or block.type == "terraform":
-            return  # The versions of providers are indexed like declarations, but they aren't names.
+            # Only check blocks that declare names. The index also lists the provider versions in `terraform` blocks.
+            return
         index = module.sources.index
         for declaration in index.redeclarations.get(block, ()):
             if is_override(declaration.path):

@@ -67,15 +67,20 @@ locals {
 
 
 def _violation(reference: BlockReference) -> Violation | None:
-    """Reports the first value with which `x[0]` can never work."""
+    """Reports the first value of a variable that makes `x[0]` fail, whatever the other variables are.
+
+    Each variable that the block's `count` reads is tried with a few values, while the other variables are unknown.
+    """
     attribute = reference.context.attribute
     module = attribute.module
     block = reference.block
     count = block.placed("count")
     if count is None or not is_switch(module, block):
         return None
+    # Skip a reference that several variables guard, as in `var.create && var.logs ? x[0] : null`. Assuming one
+    # variable's value can't prove that the reference is evaluated, and trying anyway makes each keystroke 50% slower.
     if len(guarding_variables(reference.context)) > 1:
-        return None  # No one value gets past `var.create && var.logs`. Trying them all makes typing 50 % slower.
+        return None
     for variable in sorted(module.variables_read(count)):
         for word, value in _offered_values(module, variable).items():
             tried = AttributeContext(module.assuming(variable, value), attribute.placed)
@@ -95,15 +100,20 @@ def _violation(reference: BlockReference) -> Violation | None:
 
 
 def _offered_values(module: Module, variable: str) -> Mapping[str, Value]:
-    """Returns the values that a variable offers, by their word. Nobody means `[]` by `default = ["a", "b"]`."""
+    """Returns the values to try for a variable, keyed by the word that describes each value in the message.
+
+    An empty value is only tried if it's the default. With `default = ["a", "b"]`, the module needn't support `[]`.
+    """
     if module.is_in_tfvars(variable):
-        return {}  # Each environment is checked with its own value.
+        # Don't try other values if tfvars set the variable. Each environment is already checked with its value.
+        return {}
     default = module.in_plan.value(variable)
     offered = {"false": FALSE, "true": TRUE} if default.type.kind is Kind.BOOL else {}
     if default.is_null or default.data == "" or default.length == 0:
         offered["null" if default.is_null else "empty"] = default
         if default.type.kind is Kind.STRING:
-            offered["set"] = string_value("text")  # `count = var.own_key == "" ? 1 : 0`
+            # Also try some text, because setting a string can turn a block off: `count = var.own_key == "" ? 1 : 0`.
+            offered["set"] = string_value("text")
     return offered
 
 
@@ -114,7 +124,10 @@ def _certain_failure(reference: BlockReference, plan: AttributeContext) -> Failu
 
 
 def _fails_already(reference: BlockReference) -> bool:
-    """Returns whether another rule reports the read, even one that's off: `x[0].nmae`, or `x[0]` with the defaults."""
+    """Returns whether the reference already fails for any caller or in the actual plan, without an assumed value.
+
+    Such a failure belongs to another rule, even if that rule is turned off.
+    """
     attribute = reference.context.attribute
     return any(
         site.context.node is reference.node for site in (*unexpected_failures(attribute), *plan_failures(attribute))
@@ -122,14 +135,16 @@ def _fails_already(reference: BlockReference) -> bool:
 
 
 def _is_refused(tried: AttributeContext, addresses: list[str]) -> bool:
-    """Returns whether a `validation` or `precondition` about some addresses stops the plan with its own message."""
+    """Returns whether a `validation` or `precondition` that reads one of `addresses` rejects the assumed value."""
     plan = tried.module.in_plan
-    for address in addresses:  # The list grows by the locals that read them.
+    # A condition may read an address through a local, as in `condition = local.is_encrypted`.
+    # So the loop appends such locals to `addresses`, and visits them too.
+    for address in addresses:
         for _, _, placed in plan.mentioning(address):
             if placed.blocks[-1].type in ("validation", "precondition") and placed.attribute.name == "condition":
                 condition = AttributeContext(plan, placed)
                 if condition.inference.value.data is False and condition.reach is not Tristate.NO:
                     return True
             elif placed.blocks[0].type == "locals" and (local := owner_address(placed)) and local not in addresses:
-                addresses.append(local)  # `condition = local.is_encrypted`
+                addresses.append(local)
     return False

@@ -18,7 +18,7 @@ from splat_ls.value.convert import missing_attribute
 from splat_ls.value.type import MAPS, SEQUENCES, Kind, Type
 
 _MAX_NESTING: Final = 4
-"""How many levels of lists are searched in the argument of `flatten`."""
+"""The maximum depth of nested lists to search in the argument of `flatten`."""
 
 
 class IgnoredAttribute(Rule):
@@ -116,31 +116,37 @@ variable "queues" {
         variable = value.module.value(value.child_variable)
         for literal, type_ in _object_literals(value.root, variable.type, seen=set()):
             if missing_attribute(literal.value(), type_):
-                continue  # That's a `type-mismatch`, and all of its keys may just be one level too deep.
+                # Leave an object that lacks a required attribute to `type-mismatch`.
+                # The object may just be nested at the wrong level, which would make all of its keys look wrong.
+                continue
             for item, _, meant in _ignored_keys(literal, type_):
                 message = f"{as_code(place_in_type(literal))} has no such attribute, so it's ignored"
                 yield replace(_at_key(literal, type_, item, message, meant), subject=literal)
 
 
 def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, meant: str | None) -> Violation:
+    """Returns the violation that underlines the key of `item`. `meant` is the corrected name, if the key is a typo."""
     name = key_name(item)
     assert name is not None
     span = literal.span(item.key)
     rename = rename_key(literal, item, meant) if meant else None
-    # A type that lacks `sensitive` is one cause for a whole list of objects. Each typo is a mistake of its own.
-    declared = type_.attributes or {}  # These tell the object types in one variable apart.
+    # Equal keys share a cause, so a list of objects with the same extra key gets one finding. Typos are reported one by
+    # one. The cause includes the declared names, to distinguish the object types within one variable.
+    declared = type_.attributes or {}
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 
 def _ignored_keys(literal: NodeContext, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
-    """Yields the `undeclared_keys` whose value is silently lost."""
+    """Yields `(item, name, meant)` like `undeclared_keys`, but only for keys whose value is silently lost."""
     assert isinstance(literal.node, Object)
     for item, name, meant in undeclared_keys(literal.node, type_):
         if literal.value(item.value).is_null:
-            continue  # Nothing is lost with `socket = null`.
+            # Dropping a null value, as in `socket = null`, loses nothing.
+            continue
         if meant in type_.required:
-            continue  # `{ ownr = "post" }` lacks `owner`, which is a `type-mismatch`.
+            # A misspelled required attribute makes the conversion fail, so `type-mismatch` reports it.
+            continue
         yield item, name, meant
 
 
@@ -160,7 +166,10 @@ def _object_literals(context: NodeContext, type_: Type, seen: set[Hashable]) -> 
 
 
 def _parts(context: NodeContext, type_: Type) -> list[tuple[Expression, Type]]:
-    """Returns the expressions that a node passes on, each with the type that it's converted to."""
+    """Returns `(expression, expected type)` for the subexpressions that end up in a node's value.
+
+    `type_` is the expected type of the node itself.
+    """
     match context.node:
         case Object(items=items) if type_.kind in MAPS:
             return [(item.value, type_.member(key_name(item))) for item in items]
@@ -173,10 +182,11 @@ def _parts(context: NodeContext, type_: Type) -> list[tuple[Expression, Type]]:
         case Conditional(yes=yes, no=no):
             return [(yes, type_), (no, type_)]
         case Call(name=name, arguments=(nested,)) if has_trait(name, Trait.FLATTENS):
-            # Each object is at one of these depths: `flatten([{ … }, [for … : { … }]])`.
+            # Try every depth, because `flatten` accepts objects at any depth: `flatten([{ … }, [for … : { … }]])`.
             return [(nested, _in_lists(type_, depth)) for depth in range(_MAX_NESTING)]
         case Call() if type_.kind is Kind.TUPLE:
-            return []  # In `concat([{ a = 1 }], [{ b = 2 }])`, the positions change.
+            # A tuple has a type for each position, and a call such as `concat` moves elements to other positions.
+            return []
         case Call(name="values", arguments=(mapping,)):
             return [(mapping, Type(Kind.MAP, type_.element))]
         case Call(name=name, arguments=(*first, last), expand=expand) if has_trait(name, Trait.KEEPS_ELEMENTS):

@@ -103,7 +103,7 @@ def _unknown_argument(argument: Attribute, start: RelOffset, unset: set[str]) ->
 
 def _missing_arguments(names: Sequence[str], call: Block, child: Module) -> NameViolation:
     source = next(placed for placed in attributes_in(call) if placed.attribute.name == "source")
-    assert source.attribute.value  # The child was found by it.
+    assert source.attribute.value  # `child` was found through `source`, so its value parses.
     index = child.sources.index
     first = index.written(f"var.{names[0]}")[0]
     return NameViolation(
@@ -120,7 +120,8 @@ def _is_required(name: str, child: Module) -> bool:
         return False
     if child.sources.tool is not Tool.EITHER:
         return True
-    # If either engine may read the call, both must require the variable. Terraform doesn't read `extra.tofu`.
+    # If either engine may be used, the variable must be declared for both.
+    # For example, Terraform doesn't see a variable in `extra.tofu`.
     index = child.sources.index
     paths = {declaration.path for declaration in index.written(variable.address)}
     return all(paths.intersection(declaring_files(index.trees, tool)) for tool in (Tool.TERRAFORM, Tool.OPENTOFU))
@@ -129,7 +130,7 @@ def _is_required(name: str, child: Module) -> bool:
 def _may_set_more(block: Block) -> bool:
     """Returns whether a call or a variable may have arguments that aren't among its attributes.
 
-    A nested block can stand for arguments, as Terraform 0.11's `tags { … }` does.
+    A nested block may be meant as an argument, like `tags { … }` in Terraform 0.11.
     A value that doesn't parse can swallow the arguments after it.
     """
     if any(nested.type not in ("lifecycle", "validation") for nested in block.blocks):

@@ -70,7 +70,8 @@ cd ${HOME}/${app} && echo $${PWD}
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
         if attribute.module.world is not World.ANY_CALLER:
-            return  # `_failing_value` evaluates the plan itself.
+            # Skip plans and calls. `_failing_value` checks the template with the plan's values itself.
+            return
         for call, context in attribute.nodes(Call):
             if call.name != "templatefile" or len(call.arguments) != 2 or call.expand:
                 continue
@@ -94,7 +95,10 @@ class _Use(Record):
         return self.context.inside(self.call.arguments[1])
 
     def violation(self, place: Node | Span, reason: str) -> Violation:
-        """Returns the violation for a `place` in the template. The call is underlined up to the end of the path."""
+        """Returns the violation for an error at `place` in the template.
+
+        The finding underlines the `templatefile` call, up to the end of its path argument.
+        """
         line = self.template.text.count("\n", 0, place.start) + 1
         return Violation(
             self.context,
@@ -136,7 +140,10 @@ def _missing_variables(use: _Use) -> Violation | None:
 
 
 def _meant_variable(missing: str, passed: Value, template: TemplateFile) -> str | None:
-    """Returns the passed variable that's one typo from a `missing` one, or an unused variable with the same words."""
+    """Returns the passed variable that `missing` probably means. None unless there's exactly one candidate.
+
+    A candidate is one typo away from `missing`, or else is unused and has the same words.
+    """
     if not may_show(passed, Detail.KEYS):
         return None
     names = attribute_names(passed)
@@ -152,7 +159,8 @@ def _failing_value(use: _Use) -> Violation | None:
     template = AttributeContext(module, PlacedAttribute(use.template, start=0, blocks=(block,)))
     for site in chain(unexpected_failures(template), plan_failures(template)):
         if site.failure.kind is FailureKind.UNLISTED and not site.is_typo:
-            continue  # The provider may be newer than its table.
+            # Ignore an attribute that the provider's table lacks, because a newer provider may have it.
+            continue
         # Only names are quoted, because a string in a template may be a secret.
         violation = use.violation(site.failure.operand, with_names_only(describe(site)))
         violation = replace(violation, operand=use.variables)

@@ -79,7 +79,7 @@ def unknown_names(placed: PlacedAttribute, module: Module) -> Iterator[NameViola
         if violation := _reference_violation(undeclared):
             yield violation
     for call in placed.attribute.used_names.calls:
-        # `map` is one typo from `max`, but it was a function until Terraform 0.15.
+        # Don't report `map` as a typo for `max`, because `map` was a function until Terraform 0.15.
         if call.name in FUNCTIONS or call.name == "map":
             continue
         if violation := _function_violation(call, AttributeContext(module, placed)):
@@ -90,7 +90,8 @@ def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
     completeness = undeclared.attribute.module.sources.completeness
     searches = slips(undeclared)
     is_evident = any(correction.is_evident for found in searches for correction in found)
-    # No added file can declare a loop variable.
+    # If generated files may add declarations, only report the mistakes that such files can't explain.
+    # These are evident typos, and bare words in a loop, which are probably meant as loop variables.
     is_loop_variable = undeclared.is_bare_word and bool(undeclared.reference.loops)
     if not (is_evident or is_loop_variable or completeness.is_whole):
         return None
@@ -100,12 +101,15 @@ def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
     menu = ranked(_fixes(undeclared, found) for found in chain(searches, renames(undeclared)))
     advice = menu.advice.replacement if menu.advice else None
     names = undeclared.names
+    # If the correction only replaces the first name, report only that name.
+    # For example, `my_hots.id` looks like the address of a resource, but `my_hots` is a misspelled loop variable.
     if menu.advice and menu.advice.edits[0].span == undeclared.span(1):
-        names = names[:1]  # `my_hots.id` looks like a resource, but only its first name is wrong.
+        names = names[:1]
     written = ".".join(names)
     cause = SharedCause(written)
     if len(names) == 1 and advice:
-        # A word with two corrections is two mistakes: `o` can stand for `host` in one loop, and `disk` in the next.
+        # Uses of a word only share a cause if they have the same correction.
+        # For example, `o` may mean `host` in one loop, and `disk` in the next.
         cause = SharedCause(written, part=(advice,))
     return NameViolation(
         undeclared.span(len(names)),
@@ -123,7 +127,7 @@ def _fixes(undeclared: Undeclared, corrections: list[Correction]) -> list[Fix]:
 
 
 def _function_violation(call: Call, attribute: AttributeContext) -> NameViolation | None:
-    """Reports a misspelled function. A name that resembles none may be a function of a newer engine."""
+    """Reports a misspelled function. A name that resembles no known function may exist in a newer engine."""
     if not resolves_names(attribute):
         return None
     similar = similar_names(call.name, FUNCTIONS)
@@ -131,8 +135,10 @@ def _function_violation(call: Call, attribute: AttributeContext) -> NameViolatio
         return None
     context = attribute.context_of(call)
     if context.guard.reach is Tristate.NO:
-        return None  # Unlike a reference, a function is only looked up when it's called: `false ? flaten(x) : []`.
-    start = context.span().start + context.text.index(call.name)  # `core::` may come first.
+        # Skip unreachable calls, as in `false ? flaten(x) : []`. The engine only looks a function up when it's called.
+        return None
+    # Search for the name, because the call may start with the namespace `core::`.
+    start = context.span().start + context.text.index(call.name)
     span = Span(start, start + len(call.name))
     return NameViolation(
         span,
