@@ -9,10 +9,16 @@ from typing import Final
 from splat_ls.sources.file_names import TEST_FOLDER, is_module_file, is_tfvars, sets_variables
 
 _MAX_DEPTH: Final = 4
-"""Enough for `envs/prod/eu/blue/app.tfvars`. Without a limit, a file in the home folder would start a long search."""
+"""How many levels of subfolders are searched. That's enough for `envs/prod/eu/blue/app.tfvars`.
+
+Without a limit, a stray `.tf` file in the home folder would start a search of everything below it.
+"""
 
 _FIXTURES: Final = (TEST_FOLDER, "fixtures", "testdata")
-"""The folders whose values may be wrong on purpose. `envs/test` is a real environment."""
+"""Folders that aren't searched, because their values may be wrong on purpose.
+
+`test` isn't listed, because `envs/test` is a real environment.
+"""
 
 
 def environment_files(module: str) -> list[str]:
@@ -23,7 +29,7 @@ def environment_files(module: str) -> list[str]:
 
 
 def module_above(tfvars: str) -> str | None:
-    """Returns the folder of the only module that a tfvars file can be an environment of."""
+    """Returns the nearest module folder at or above a tfvars file. Only that module can use it as an environment."""
     folder = os.path.dirname(tfvars)
     for _ in range(_MAX_DEPTH + 1):
         files, _ = _listing(folder)
@@ -52,6 +58,7 @@ def _listing(folder: str) -> tuple[list[str], list[str]]:
             visible = sorted((entry for entry in entries if not entry.name.startswith(".")), key=lambda one: one.name)
             files = [entry.path for entry in visible if entry.is_file()]
             subfolders = [entry.path for entry in visible if entry.is_dir(follow_symlinks=False)]
-    except (OSError, ValueError):  # The folder may only exist in the editor. `check` names one that it can't list.
+    except (OSError, ValueError):
+        # Treat the folder as empty: it may only exist in the editor. `walk` reports the folders that can't be listed.
         return [], []
     return files, subfolders

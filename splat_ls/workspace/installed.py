@@ -22,13 +22,14 @@ from splat_ls.workspace.module_sources import is_same_source
 _DEFAULT_DATA_FOLDER: Final = ".terraform"
 _MANIFEST: Final = "modules.json"
 _MANIFEST_START: Final = re.compile(r'\s*\{\s*"Modules":\s*\[\s*\{\s*"Key":')
-"""Tells a manifest, even a truncated one, from a user's own `modules/modules.json`."""
+"""Distinguishes a manifest, even a truncated one, from an unrelated file called `modules/modules.json`."""
 
 
 class _Record(Record):
-    """An entry of the manifest. `calls` are the names of the calls that lead to the module."""
+    """An entry of the manifest."""
 
     calls: tuple[str, ...]
+    """The names of the calls that lead to the module: `("a", "b")` for `module.a.module.b`."""
     source: str
     version: str
     folder: str
@@ -40,7 +41,10 @@ class Installation(Record):
     _records: tuple[_Record, ...] = ()
 
     def folder_of(self, call: ModuleCall) -> str | None:
-        """Returns the folder of a remote module. None if it isn't installed, or if the call has changed since."""
+        """Returns the folder of the remote module that `call` refers to.
+
+        Returns None if the module isn't installed, or if its copy no longer matches the call's `source` or `version`.
+        """
         record = next((record for record in self._records if record.calls == (call.name,)), None)
         if record is None or not is_same_source(call.source, record.source):
             return None
@@ -49,7 +53,7 @@ class Installation(Record):
         return record.folder
 
     def inside(self, call: ModuleCall) -> Installation:
-        """Returns the installation as a called module sees it."""
+        """Returns the part of the installation that's below `call`, for use by the called module."""
         return _installation_below((call.name,), self._records)
 
 
@@ -60,7 +64,7 @@ class Manifests:
         self._warn = warn
         self._records: dict[str, Sequence[_Record]] = {}  # By the folder of the root module.
         self._damaged: set[str] = set()
-        self._installations: dict[str, Installation] = {}  # By folder. Each file of a module asks.
+        self._installations: dict[str, Installation] = {}  # By folder.
 
     def clear(self) -> None:
         self._records.clear()
@@ -73,7 +77,7 @@ class Manifests:
         return any(PurePath(folder).is_relative_to(root) for root in self._damaged)
 
     def installation(self, folder: str) -> Installation:
-        """Returns the modules that were installed for a folder: by `init` there, or in a caller above it."""
+        """Returns the installed modules for a folder. `init` may have run in that folder, or in a caller above it."""
         if folder not in self._installations:
             self._installations[folder] = self._find(folder)
         return self._installations[folder]
@@ -116,12 +120,14 @@ def _is_in_data_folder(path: str) -> bool:
 
 
 def _is_data_folder(folder: str) -> bool:
+    """Returns whether `init` has installed modules in `folder`, which `TF_DATA_DIR` can give any name."""
     manifest = os.sep.join([folder, "modules", _MANIFEST])
     if not os.path.isfile(manifest):
-        return False  # With `TF_DATA_DIR=prod`, another folder `prod/modules` may well hold the user's own code.
+        # A matching name isn't enough. With `TF_DATA_DIR=prod`, an unrelated `prod/modules` may hold the user's code.
+        return False
     if os.path.basename(folder) == os.path.basename(os.path.normpath(_data_folder())):
         return True
-    # `init` may have run with another `TF_DATA_DIR`.
+    # The name differs, but `init` may have run with another `TF_DATA_DIR`. Recognize the manifest by its content.
     text = read_text(manifest)
     return isinstance(text, str) and _MANIFEST_START.match(text) is not None
 

@@ -19,13 +19,17 @@ _S3_BUCKET_HOST: Final = re.compile(r"^([^./]+)\.((?:s3\.)?[^./]+\.amazonaws\.co
 
 
 def is_same_source(written: str, recorded: str) -> bool:
-    """Returns whether two addresses name the same folder of the same package. `init` expands shorthands."""
+    """Returns whether two addresses name the same folder of the same package.
+
+    Comparing the strings isn't enough, because `init` expands shorthands before it records an address.
+    """
     return _normalized(written) == _normalized(recorded)
 
 
 def _normalized(source: str) -> tuple[str, list[tuple[str, str]]]:
-    """Returns the host and path of an address, and its parameters. The protocol makes no difference to the code."""
+    """Returns `(host and path, query parameters)`. The protocol is dropped, since it doesn't affect the content."""
     location, _, query = source.partition("?")
+    # Give each shorthand the same spelling as its expanded form. The comments show the shorthands.
     location = _GETTER.sub("", location)
     location = _SCP_ADDRESS.sub(r"ssh://\1/", location)  # `git@example.com:org/net.git`
     location = _S3_BUCKET_HOST.sub(r"https://\2/\1/", location)  # `bucket.s3.amazonaws.com/net.zip`

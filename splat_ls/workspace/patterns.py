@@ -13,7 +13,7 @@ class Patterns:
     """Globs that are relative to a folder. As in Git, invalid ones match nothing."""
 
     def __init__(self, folder: str, lines: Iterable[str]) -> None:
-        # The import takes 30 ms, and checking a single file doesn't need it.
+        # Import late, because it takes 30 ms, and checking a single file doesn't need pathspec.
         from pathspec import GitIgnoreSpec  # noqa: PLC0415
 
         self._folder = folder
@@ -28,9 +28,10 @@ class Patterns:
         return self._all.match_file(self._relative(path))
 
     def excludes_entry(self, path: str) -> bool | None:
-        """Returns whether the last glob that matches the path itself excludes it, or None if there's none.
+        """Returns whether the last glob that matches `path` excludes it, or None if no glob matches.
 
-        Git decides at each level of folders, so `!build/` says nothing about `build/a.tf`. For pathspec, it would.
+        A glob that only matches a parent folder is skipped, because Git decides separately at each level.
+        For example, `!build/` doesn't re-include `build/a.tf` in Git, although it does in pathspec.
         """
         relative = self._relative(path)
         parent = relative[: relative.rstrip("/").rfind("/") + 1]
@@ -52,12 +53,13 @@ class Patterns:
 
 @cache
 def exclude_patterns(folder: str, globs: tuple[str, ...]) -> Patterns:
-    """Compiles the setting `exclude`. Unlike Git, it takes `./vendor` for `/vendor`."""
+    """Compiles the setting `exclude`. Unlike in Git, `./vendor` means the same as `/vendor`."""
     return Patterns(folder, [re.sub(r"^(!?)\./", r"\1/", glob) for glob in globs])
 
 
 def relative_path(path: str, folder: str) -> str:
     """Returns a path as seen from `folder`, with slashes on every system."""
-    with suppress(ValueError):  # On Windows, it can be on another drive.
+    # On Windows, a path on another drive has no relative form, so it stays absolute.
+    with suppress(ValueError):
         path = os.path.relpath(path, folder)
     return path.replace(os.sep, "/")

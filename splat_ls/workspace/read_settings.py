@@ -19,7 +19,8 @@ _RULES: Final = "rules."
 
 def read_settings_file(path: str, codes: Collection[str]) -> tuple[Settings, list[str]]:
     """Returns the settings in a file, and their errors."""
-    if sys.version_info >= (3, 11):  # Most folders have no such file, and don't need to wait for these.
+    # Import the TOML parser late to start faster, because most projects have no settings file.
+    if sys.version_info >= (3, 11):
         import tomllib  # noqa: PLC0415
     else:
         import tomli as tomllib  # noqa: PLC0415
@@ -38,13 +39,13 @@ def read_settings_file(path: str, codes: Collection[str]) -> tuple[Settings, lis
 def read_settings(
     given: object, codes: Collection[str], base: Settings | None = None
 ) -> tuple[Settings, Mapping[str, str]]:
-    """Returns `base` with the given settings over it, and their errors by key.
+    """Applies `given` on top of `base`. Returns the new settings, and an error message for each invalid key.
 
-    Keys can be nested or have dots, and null means unset. `codes` are those of all rules.
+    Keys can be nested or dotted, and a null value is skipped. `codes` are the codes of all rules.
     """
     settings = base or Settings()
     problems = {}
-    # If a rule is set by an old name and by its own, its own counts.
+    # Apply the former names of rules first, so that the current name wins if both are set.
     for key, value in sorted(_flat(given), key=lambda pair: pair[0].removeprefix(_RULES) not in RENAMED_RULES):
         if value is None:
             continue
@@ -57,12 +58,16 @@ def read_settings(
 
 
 def merged(*given: object) -> Mapping[str, object]:
-    """Returns several settings as one, by key with dots. Later values win, even null."""
+    """Merges several tables of settings into one with dotted keys. Later values win, even if they're null."""
     return {key: value for settings in given for key, value in _flat(settings)}
 
 
 def _flat(given: object, prefix: str = "") -> Iterator[tuple[str, object]]:
-    """Yields each key with its value. Neovim sends `[]` for an empty table, but `var-files = []` has a meaning."""
+    """Yields `(dotted key, value)` for each setting in nested tables.
+
+    An empty list is skipped, because Neovim sends `[]` for an empty table.
+    The exception is `var-files = []`, which turns off the search for environments.
+    """
     if isinstance(given, Mapping):
         for key, value in given.items():
             yield from _flat(value, f"{prefix}{key}.")

@@ -1,4 +1,4 @@
-"""Reads the templates that `templatefile` calls name, and decides which of them may be read."""
+"""Reads the template files for `templatefile`, and decides which of them may be read."""
 
 from __future__ import annotations
 
@@ -19,14 +19,17 @@ MAX_TEMPLATE_SIZE: Final = 1_000_000
 
 
 class Templates:
-    """The saved text of templates. `warn` is told about a template that may be read, but can't be."""
+    """Caches templates as they're saved on disk. `warn` is called if `_may_read` allows a file, but reading fails."""
 
     def __init__(self, warn: Callable[[str], None]) -> None:
         self.version = 0
+        """Increases whenever `refresh` finds a change."""
         self._warn = warn
         self._files: dict[tuple[str, str], TemplateFile | None] = {}  # By module and path.
-        self._stamps: dict[str, object] = {}  # Of each template and ignore file that `_files` depends on.
-        self._ignore_test = cache(ignore_test)  # A module can have hundreds of templates, and starting Git is slow.
+        self._stamps: dict[str, object] = {}
+        """The `_stamp` of each template and ignore file that `_files` depends on, by path."""
+        # Cache Git's answers, because a module can have hundreds of templates, and starting Git is slow.
+        self._ignore_test = cache(ignore_test)
 
     def read(self, folder: str, path: str) -> TemplateFile | None:
         path = os.path.normpath(os.path.join(folder, path))
@@ -53,10 +56,11 @@ class Templates:
         return TemplateFile(path, text)
 
     def _may_read(self, path: str, module: str) -> bool:
-        """The only place that decides whether a template is opened. SECURITY.md states the same rules.
+        """Returns whether a template may be opened. Nothing else decides this, and SECURITY.md states the same rules.
 
-        The code of a pull request can name any file, and findings end up in public logs.
-        So a template has to be a file that's committed, or would be. Links are judged by their targets.
+        The code of a pull request can name any file, and findings end up in public logs. So a template must be in the
+        module's repository, or under the module's folder if there's no repository. Hidden files, state, tfvars and
+        files that Git ignores are never read. For a link, these rules apply to its target.
         """
         if not os.path.isfile(path):
             return False
