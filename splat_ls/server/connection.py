@@ -9,7 +9,7 @@ from splat_ls.server.server import SplatServer
 
 
 class Connection:
-    """Takes an editor's messages one by one, and passes the server's to `send`. Messages are JSON.
+    """Handles the messages that are passed to `receive`, and calls `send` with each outgoing one. Messages are JSON.
 
     Findings wait for a pause in typing only if an event loop is running, as it always is in Pyodide.
     """

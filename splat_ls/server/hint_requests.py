@@ -35,7 +35,8 @@ class InlayHints:
         self._refresh = refresh
         self._jobs: deque[tuple[Iterator[None], _Answer]] = deque()  # One for each unanswered request.
         self._is_paused = False
-        self._fingerprints: dict[File, object] = {}  # For each file whose hints the editor has asked for.
+        self._fingerprints: dict[File, object] = {}
+        """The last `_fingerprint` of each file for which the editor has requested hints."""
 
     async def find(self, file: File, range_: types.Range) -> list[types.InlayHint]:
         """Returns the hints in a range. An edit of the file cancels the request, and the editor then asks again."""
@@ -70,23 +71,25 @@ class InlayHints:
         return [to_lsp.inlay_hint(hint, mapper) for hint in await answer]
 
     def pause(self) -> None:
-        """Stops the work on hints after an edit, so that the findings don't have to share their time with it."""
+        """Stops computing hints after an edit, so that the findings are ready sooner."""
         self._is_paused = True
         self._scheduler.start(iter(()))
 
     def resume(self) -> None:
-        """Continues once the open files have their findings."""
+        """Continues computing hints. It's called once the findings of the open files are published."""
         self._is_paused = False
-        if self._fingerprints:  # Otherwise, the editor has asked for no hints.
+        # `_fingerprints` is empty if the editor hasn't requested any hints.
+        if self._fingerprints:
             self._scheduler.start(self._run_jobs(), delay_seconds=0)
 
     def _run_jobs(self) -> Iterator[None]:
         while self._jobs:
             job, answer = self._jobs[0]
             try:
-                for _ in job:  # `yield from` would close the job at a pause.
+                # Don't use `yield from`: `pause` discards this generator, which would then close `job` too.
+                for _ in job:
                     yield
-            except Exception as error:  # noqa: BLE001 (A bug of ours mustn't leave a request unanswered.)
+            except Exception as error:  # noqa: BLE001 (The request needs an answer even after an internal error.)
                 self._notices.add_crash("Inlay hints are missing", error)
                 self._notices.flush()
                 if not answer.cancelled():
@@ -105,14 +108,18 @@ class InlayHints:
         try:
             return inlay_hint(file.module.for_file(file.tree), section_start, placed)
         except RecursionError:
-            return None  # The check of the file reports that the value is too deeply nested.
-        except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other hints.)
+            # No warning is needed, because the check of the file already reports that the value is too deeply nested.
+            return None
+        except Exception as error:  # noqa: BLE001 (After an internal error, the other hints are still shown.)
             self._notices.add_crash(f"An inlay hint in {file.path} is missing", error)
             self._notices.flush()
             return None
 
     def _fingerprint(self, file: File) -> object:
-        """Returns all that a file's hints depend on, except its own text. Editors ask again when that changes."""
+        """Returns a value that changes when a file's hints need a refresh.
+
+        The file's text isn't included, because editors request new hints after each edit anyway.
+        """
         if not self._workspace.settings(file.path).shows_inlay_hints:
             return None
         sources = file.module.sources
@@ -121,7 +128,7 @@ class InlayHints:
 
 
 def _attributes_ending_in(tree: Tree, span: Span) -> Iterator[tuple[Offset, PlacedAttribute]]:
-    """Yields each attribute that ends in a span, with the start of its section."""
+    """Yields `(section start, attribute)` for each attribute that ends in `span`."""
     for section in tree.sections[tree.section_at(span.start) : tree.section_at(span.end) + 1]:
         section_start = tree.start_of[section]
         for placed in section.attributes():

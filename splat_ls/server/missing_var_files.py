@@ -1,4 +1,4 @@
-"""Warns of the files in the setting `var-files` that no module has."""
+"""Warns if the setting `var-files` lists a file that exists in no module."""
 
 from __future__ import annotations
 
@@ -13,7 +13,11 @@ from splat_ls.workspace.workspace import Workspace
 
 
 def warn_of_missing_var_files(workspace: Workspace, modules: Iterable[str], notices: Notices) -> Iterator[None]:
-    """Looks for each name once, first in one of the open `modules`. Yields between the folders that it searches."""
+    """Warns about each name in `var-files` that exists in no module. `modules` are the folders of the open modules.
+
+    Each name is searched for once per session, starting in the open module.
+    Yields after each folder, so that the server can answer requests.
+    """
     for module in filter(os.path.isabs, modules):
         for name in workspace.settings(os.path.join(module, "")).var_files or ():
             topic = (name, "var-files")
@@ -29,7 +33,10 @@ def warn_of_missing_var_files(workspace: Workspace, modules: Iterable[str], noti
 
 
 def _modules(workspace: Workspace, module: str) -> Iterator[str | None]:
-    """Yields each folder that the settings of a module may apply to, or None if it's no module."""
+    """Walks the folders that may share the settings of `module`, and yields the module folder of each.
+
+    Yields None for a folder without Terraform files, so that the search can pause at any folder.
+    """
     settings_file = workspace.all_settings.file_for(module)
     roots = [os.path.dirname(settings_file)] if settings_file else workspace.all_settings.roots
     for root in filter(os.path.isabs, roots):

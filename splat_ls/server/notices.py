@@ -17,7 +17,10 @@ logger = logging.getLogger(__name__)
 
 
 class Notices:
-    """Warnings come up again with every check, so each is shown once. Those that are queued share one message."""
+    """Queues warnings, and shows them together in one message.
+
+    Each warning is only shown once, although every check raises it again.
+    """
 
     def __init__(self, send: Callable[[types.ShowMessageParams], object]) -> None:
         self._send = send
@@ -25,7 +28,8 @@ class Notices:
         self._queue: list[str] = []
 
     def show(self, kind: types.MessageType, text: str) -> None:
-        """Shows a message now. VS Code would make a link of `[…](…)`, which can be from somebody else's files."""
+        """Shows a message now."""
+        # Break up Markdown links, because VS Code makes them clickable, and the text may quote untrusted files.
         text = visible(text).replace("](", "] (")
         self._send(types.ShowMessageParams(kind, f"splat-ls: {text}"))
 
@@ -40,20 +44,27 @@ class Notices:
             self._queue.append(text)
 
     def add_crash(self, consequence: str, error: Exception) -> None:
-        """Queues a warning about a bug of ours. `consequence` starts the sentence: "main.tf isn't checked"."""
+        """Queues a warning about an internal error. `consequence` starts the sentence: "main.tf isn't checked"."""
         text = f"{consequence} because of an internal error ({type(error).__name__})."
         if self._is_new(text):
             self._queue.append(text)
             _log_crash(text, error)
 
     def add_unreadable(self, path: str, error: ReadError) -> None:
-        """Queues a warning about a file, but only one: an editor may save each half-typed version."""
+        """Queues a warning about an unreadable file.
+
+        Each file only gets one warning, because an editor may save each half-typed version, each with another error.
+        """
         if self._is_new((path, "unreadable")):
             place = f"{path}:{error.line}" if error.line else path
             self._queue.append(f"{place}: {error.reason}.")
 
     def add_unchecked(self, path: str, document: Document, attribute: Unchecked) -> None:
-        """Queues a warning about an attribute, once for each file and reason: its line changes as the user types."""
+        """Logs an unchecked attribute, and queues a warning unless it was partly checked.
+
+        That happens once for each file and reason.
+        The line isn't part of the key, because it changes as the user types.
+        """
         if not self._is_new((path, attribute.reason)):
             return
         text = f"{path}:{document.line_at(attribute.offset) + 1}: {attribute.reason}."
@@ -68,7 +79,10 @@ class Notices:
         return topic in self._seen
 
     def settle(self, topic: tuple[str, str]) -> None:
-        """Records that a question has been looked into, whether or not that gave a warning."""
+        """Records that the search for a possible warning is done, so that it needn't be repeated.
+
+        `topic` identifies the search, such as `("prod.tfvars", "var-files")`.
+        """
         self._seen.add(topic)
 
     def _is_new(self, key: str | tuple[str, str]) -> bool:
@@ -79,5 +93,5 @@ class Notices:
 
 
 def _log_crash(text: str, error: Exception) -> None:
-    """Logs a traceback without the error's own text, which may quote a secret."""
+    """Logs a traceback without the exception's message, which may quote a secret."""
     logger.error("%s Traceback:\n%s", text, "".join(traceback.format_tb(error.__traceback__)))

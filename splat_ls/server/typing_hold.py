@@ -1,4 +1,9 @@
-"""Holds back new findings while an attribute is being typed: `each.value` is about to become `each.value.zone`."""
+"""Holds back new findings while the user is typing in an attribute.
+
+Half-typed code is often wrong: `each.value` may be about to become `each.value.zone`. So the first edit of an attribute
+records the findings that exist in all files. Any other finding is assumed to come from the typing, and is held back.
+The hold ends when the user pauses, saves or pastes several lines. Editing another attribute starts a new hold.
+"""
 
 from __future__ import annotations
 
@@ -12,10 +17,11 @@ from splat_ls.text.span import Offset, TextEdit
 
 _MAX_PAUSE_SECONDS: Final = 1.5
 _PAUSE_IN_DELAYS: Final = 10
+"""The pause that ends typing, as a multiple of the setting `diagnostics.delay`."""
 
 
 class _Key(Record):
-    """Identifies a finding across edits, even of its own attribute."""
+    """Identifies a finding across edits. It omits the finding's span, which an edit of the attribute can change."""
 
     code: str
     message: str
@@ -23,10 +29,11 @@ class _Key(Record):
 
 
 class TypingHold:
-    """A finding that's new since the author came to an attribute follows from typing there, whatever file it's in."""
+    """Tracks where the user is typing, and which findings existed before the typing began."""
 
     def __init__(self) -> None:
-        self._place: tuple[str, Offset] | None = None  # The file, and the start of the attribute's first line.
+        self._place: tuple[str, Offset] | None = None
+        """`(path, start of the first line)` of the attribute that's being edited. None if the user isn't typing."""
         self._latest: dict[str, set[_Key]] = {}  # By path, the findings of the last check.
         self._old: dict[str, set[_Key]] = {}  # By path, the findings from before the typing.
 
@@ -60,22 +67,26 @@ class TypingHold:
         self._old.pop(path, None)
 
     def let_through(self, path: str, findings: Sequence[PlacedFinding]) -> Sequence[PlacedFinding]:
-        """Records all findings of a file, and returns those that don't have to wait."""
+        """Records all findings of a file, and returns the findings that aren't held back."""
         keys = [_keys(placed) for placed in findings]
         self._latest[path] = set().union(*keys)
         if not self.is_typing:
             return findings
-        old = self._old.setdefault(path, self._latest[path])  # The typing may have begun before the first check.
+        # If the typing began before the file's first check, treat all findings of that check as old.
+        old = self._old.setdefault(path, self._latest[path])
         return [placed for placed, uses in zip(findings, keys, strict=True) if not old.isdisjoint(uses)]
 
 
 def pause_seconds(delay_seconds: float) -> float:
-    """Returns how long a pause ends the typing. Whoever turns off the delay wants all findings at once."""
+    """Returns how long the user must pause for typing to end. With a delay of 0, nothing is held back."""
     return min(_PAUSE_IN_DELAYS * delay_seconds, _MAX_PAUSE_SECONDS)
 
 
 def _keys(placed: PlacedFinding) -> list[_Key]:
-    """Returns a key for each use of a finding's cause. Once the first is repaired, the finding moves to the next."""
+    """Returns a key for each use of a finding's cause.
+
+    When the user repairs the first use, the finding moves to the next use, and must still be recognized as old.
+    """
     section_start, finding = placed
     return [_Key(use.code, use.message, section_start + use.anchor) for use in (finding, *finding.other_uses)]
 
