@@ -1,1 +1,1 @@
-"""The command line. `app` says what people can type; each command has a file of its own."""
+"""The command line. `app.py` declares the commands and their options, and each `*_command.py` implements a command."""

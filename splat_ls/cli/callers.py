@@ -18,7 +18,10 @@ from splat_ls.workspace.workspace import Workspace
 
 
 def files_of_callers(linter: Linter, files: Iterable[str], options: FileOptions) -> list[str]:
-    """Returns the files of other modules that call those of `files`, in the repository or else the current folder."""
+    """Returns the files of the modules that call the modules of `files`, directly or not.
+
+    Callers are searched for in the repository or, without a repository, in the current folder.
+    """
     modules = set(map(module_folder, files))
     roots = {repository_root(module) or os.getcwd() for module in modules}
     callers = _caller_index(linter, roots).callers(modules)
@@ -26,13 +29,13 @@ def files_of_callers(linter: Linter, files: Iterable[str], options: FileOptions)
 
 
 def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str], options: FileOptions) -> None:
-    """Applies `--var-file` to the modules that `paths` name, and to those that none of the others calls.
+    """Applies `--var-file` to the root modules: a module that `paths` names, or that no other checked module calls.
 
-    A plan only gives the values to its root module. A called module may use the same name for another variable.
+    As in a plan, called modules don't get the values. They may have an unrelated variable with the same name.
     """
     settings = linter.workspace.all_settings
     if options.var_files:
-        modules = {module_folder(path): path for path in files}  # With one file of each.
+        modules = {module_folder(path): path for path in files}  # Maps each module to any one of its files.
         index = _caller_index(linter, _outermost(set(modules)))
         uncalled = {module for module in modules if modules.keys().isdisjoint(index.callers([module]))}
         root_modules = frozenset(named_modules(paths, options) | uncalled)
@@ -47,7 +50,7 @@ def _outermost(folders: set[str]) -> list[str]:
 
 
 def _caller_index(linter: Linter, roots: Iterable[str]) -> CallerIndex:
-    # Invalid settings are reported if their folder is checked, but not for a mere search.
+    # Search in a separate workspace that ignores invalid settings. They're only errors in folders that are checked.
     workspace = Workspace(CODES, report=lambda _message: None, roots=roots)
     workspace.all_settings.override(linter.workspace.all_settings.overrides)
     index = CallerIndex(workspace)

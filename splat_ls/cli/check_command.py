@@ -52,9 +52,10 @@ def check_command(options: CheckOptions) -> int:
     assign_var_files(linter, files + caller_files, paths, options)
     warn_of_missing_var_files(linter, files, paths)
 
-    jobs = 1 if STDIN in paths else options.jobs  # Only this process has read standard input.
+    # Don't use workers for standard input, because only this process has its text.
+    jobs = 1 if STDIN in paths else options.jobs
     reports = _findings(linter, files, jobs)
-    # A change can break a caller, but it's no reason to complain about the caller's style.
+    # In callers, only report errors and warnings. A change can break a caller, but doesn't affect the caller's style.
     in_callers = _findings(linter, caller_files, jobs)
     reports += [report for report in in_callers if report.finding.severity.reaches(Severity.WARNING)]
 
@@ -62,7 +63,7 @@ def check_command(options: CheckOptions) -> int:
     if options.baseline:
         reports, last_line = _apply_baseline(linter, options.baseline, reports, files, update=options.update_baseline)
     coverage = linter.problems.coverage
-    # After an error, "No findings" would mislead.
+    # Omit the summary if there are errors but no findings, because "No findings" would mislead.
     if last_line is None and (reports or not linter.problems.errors):
         file_count = len(files + caller_files)
         last_line = summary(
@@ -93,8 +94,9 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # A folder that only holds the targets of links is no module, so its tfvars are only read if they're linked too.
-    # For example, each module links `envs/variables.tf`, and the pipeline passes `envs/prod.tfvars`.
+    # Record the unchecked tfvars files next to the targets of links, so that the summary mentions them. A folder that
+    # only holds such targets isn't checked as a module. For example, if each module links to `envs/variables.tf`, then
+    # `envs/prod.tfvars` is only checked if a module links to it too.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):
@@ -106,7 +108,10 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
 def _apply_baseline(
     linter: Linter, baseline: str, reports: list[Report], files: Sequence[str], *, update: bool
 ) -> tuple[list[Report], str | None]:
-    """Returns the findings that a baseline doesn't have. If it's written, there are none, but there's a summary."""
+    """Filters the findings with a baseline, or writes the baseline if it's missing or `update` is set.
+
+    Returns `(new findings, None)` when filtering, and `([], summary line)` when writing.
+    """
     try:
         if not update and os.path.exists(baseline):
             return new_reports(baseline, reports, linter), None

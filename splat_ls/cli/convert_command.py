@@ -40,7 +40,10 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
 
 
 def _convert_next(snippet: Snippet, form: str) -> str | list[str]:
-    """Returns the expression with one more splat or `for` converted, or else a message for each that's refused."""
+    """Converts the next splat or `for`, and returns the new text of the whole expression.
+
+    If nothing more can be converted, returns a list with a message for each refused conversion.
+    """
     refusals = []
     for context in snippet.contexts:
         result = _CONVERSIONS[form](context)
@@ -55,7 +58,7 @@ def _convert_next(snippet: Snippet, form: str) -> str | list[str]:
 
 
 def _why_no_splat(snippet: Snippet) -> Iterator[str]:
-    """Yields a message for each `for`, given that none has the form of a splat."""
+    """Yields why each `for` can't become a splat. Only call this if no `for` was converted or refused."""
     for context in snippet.contexts:
         match context.node:
             case For(braces=True):

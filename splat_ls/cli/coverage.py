@@ -1,4 +1,4 @@
-"""What a run has checked besides its files, and what it couldn't. The summary mentions both."""
+"""Tracks which environments, files and called modules a run could or couldn't check, for the summary."""
 
 from __future__ import annotations
 
@@ -16,13 +16,16 @@ class Coverage:
         self.environments: set[str] = set()
         """The paths of the environments that were checked."""
         self.called: set[str] = set()
-        """The folders of the modules that a checked one calls."""
+        """The folders of the modules that a checked module calls."""
         self.unread: set[str] = set()
         """The files that couldn't be read, or only in part."""
         self.without_module: set[str] = set()
-        """The tfvars files in the checked folders that belong to no module. Only the main process finds any."""
-        self._too_large: set[str] = set()  # The folders of those with too many nested calls.
-        self._uninstalled: set[str] = set()  # The sources of those that aren't installed.
+        """The tfvars files in the checked folders that belong to no module.
+
+        `extend` doesn't merge this set, because only the main process fills it.
+        """
+        self._too_large: set[str] = set()  # The folders of the called modules with too many nested calls.
+        self._uninstalled: set[str] = set()  # The sources of the called modules that aren't installed.
 
     def add(self, module: Module) -> None:
         environments = module.sources.environments.checked_files

@@ -41,7 +41,7 @@ from splat_ls.workspace.files import VarFile
 
 _WIDTH: Final = 90
 _HEIGHT: Final = 100
-"""How much is printed of a type or value. Nobody reads more on a terminal."""
+"""The most lines that are printed for a type or value."""
 _LABEL_WIDTH: Final = len("Default:  ")
 
 _AFTER_APPLY: Final = {
@@ -55,7 +55,7 @@ _NOT_DECLARED: Final = frozenset({"path", "terraform"})
 
 
 def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple[VarFile, ...]) -> int:
-    """Prints what a rule or an expression is about and returns the exit status."""
+    """Prints a rule's page or explains an expression, and returns the exit status."""
     code = current_code(subject.strip().lower())
     if rule := next((rule for rule in RULES if rule.code == code), None):
         if code != subject.strip().lower():
@@ -63,7 +63,8 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
         click.echo("\n".join(_page(rule, examples=examples)))
         return 0
     snippet = Snippet(subject, path, var_files=var_files)
-    if isinstance(snippet.context.node, Variable):  # A single word has no value.
+    # Treat a single word as a mistyped rule code, because a bare name has no value in Terraform.
+    if isinstance(snippet.context.node, Variable):
         click.echo(f"There's no rule `{subject}`.{did_you_mean(subject, CODES)}", err=True)
         return 1
     snippet.problems.print()
@@ -89,9 +90,10 @@ def _report(finding: Finding) -> str:
 
 
 def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
-    """Yields what an expression gives, in words and in other code."""
+    """Yields a sentence that describes the expression, and equivalent code. For a mistake, also the likely repair."""
     if explanation.is_mistake:
-        if explanation.equivalent or explanation.repair:  # Otherwise, a finding says as much.
+        # Only print the sentence if code follows it. By itself, it would repeat the finding that's printed later.
+        if explanation.equivalent or explanation.repair:
             yield explanation.sentence
         if explanation.equivalent:
             yield f"It means:       {one_line(explanation.equivalent)}"
@@ -105,7 +107,7 @@ def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
 
 
 def _with_inner_equivalent(snippet: Snippet) -> str | None:
-    """Returns the expression with its first splat or `for` in the other form."""
+    """Returns the expression with its first convertible splat written as a `for`, or the other way around."""
     for context in snippet.contexts:
         if splats(context) or isinstance(context.node, For):
             inner = explain(context)
@@ -117,7 +119,10 @@ def _with_inner_equivalent(snippet: Snippet) -> str | None:
 
 
 def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) -> Iterator[str]:
-    """Yields the type and values of an expression, even those that a hover leaves out, or why there are none."""
+    """Yields the lines with an expression's type and values, or the reason why it has no value.
+
+    This includes the values that a hover leaves out.
+    """
     context = plans.context
     value = context.value()
     is_reported = any(finding.severity.reaches(Severity.WARNING) for finding in findings)
@@ -138,7 +143,8 @@ def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) ->
     elif files:
         yield from _labeled("Value:", lines)
         if has_var_file and len(lines) == 1:
-            yield from _labeled("Default:", lines)  # Scripts for older versions read this line.
+            # Repeat the value under "Default:", because scripts written for older versions read that line.
+            yield from _labeled("Default:", lines)
         yield from _labeled("From:", files)
     else:
         yield from _labeled("Value:", _lines(telling_value(context) or _facts(value)))
@@ -146,7 +152,7 @@ def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) ->
 
 
 def _in_plans(plans: Plans, planned: Planned | None, *, is_reported: bool) -> tuple[Sequence[str], Sequence[str]]:
-    """Returns the lines about the value with defaults and tfvars, and the tfvars files that it comes from."""
+    """Returns `(lines, files)`: the value with defaults and tfvars applied, and the tfvars files that it comes from."""
     if planned and planned.only_cell:
         return _lines(planned.only_cell), planned.files
     if planned:
@@ -175,7 +181,7 @@ def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
 
 
 def _failure(context: NodeContext) -> str:
-    """Returns why an expression has no value. Only a finding can say that it fails."""
+    """Returns why an expression has no value. The text doesn't claim that a plan fails: that's left to findings."""
     site = max(failures_in(context), key=lambda site: site.failure.is_certain, default=None)
     if site is None:
         return "No value"
@@ -184,9 +190,10 @@ def _failure(context: NodeContext) -> str:
 
 
 def _undeclared(snippet: Snippet, findings: Sequence[Finding]) -> Iterator[str]:
-    """Yields a warning for each name that the module lacks, unless a finding reports it.
+    """Yields a warning for each name that the module doesn't declare, unless a finding reports the name.
 
-    `unknown-name` leaves out a name that a generated file may declare, but here it explains why there's no value.
+    The rule `unknown-name` skips names that a generated file may declare.
+    They still get a warning here, to explain why the expression has no value.
     """
     about_names = [finding for finding in findings if finding.category is Category.NAMES]
     reported = {use.span.start for finding in about_names for use in (finding, *finding.other_uses)}

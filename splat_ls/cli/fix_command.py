@@ -37,7 +37,7 @@ def fix_command(options: FixOptions) -> int:
     linter = Linter.of(options)
     files = find_files(linter, paths, options, Expansion.NONE)
     assign_var_files(linter, files, paths, options)
-    # Invalid settings may have been meant to exclude any of the files, or to turn off any rule.
+    # Fix nothing if the settings are invalid. They may have been meant to exclude a file, or to turn off a rule.
     fixable_files = files if linter.has_valid_settings(files) else []
     fixer = Fixer(linter, fixable_files, unsafe=options.unsafe)
     changes = fixer.fix()
@@ -66,14 +66,18 @@ def fix_command(options: FixOptions) -> int:
 
 
 def _print_stdin(linter: Linter) -> None:
-    """Prints standard input even if it's unchanged, because an editor replaces its buffer with the output."""
+    """Prints the fixed text of standard input.
+
+    It's printed even if nothing changed, because an editor replaces its buffer with the output.
+    """
     for text in linter.open_texts().values():
         click.echo(encode_text(text), nl=False)
 
 
 def _print_patch(changes: Mapping[str, Change]) -> None:
     folder, patch = patches({path: (change.old, change.new) for path, change in changes.items()})
-    if sys.stdout.isatty():  # A program has to get the text as it is.
+    # Replace control characters, but only on a terminal. A program such as `git apply` needs the exact text.
+    if sys.stdout.isatty():
         patch = "".join(char if char.isprintable() or char in "\n\t" else "\ufffd" for char in patch)
     click.echo(encode_text(patch), nl=False)
     if folder != os.getcwd():

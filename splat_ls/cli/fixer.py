@@ -1,4 +1,8 @@
-"""Applies fixes in memory until none are left."""
+"""Applies fixes in memory until none are left.
+
+Each round applies the fixes that don't overlap, and checks the affected modules again. If a finding is still there
+after its unsafe fix, that fix is futile: the round's edits of the file are undone, and the fix isn't tried again.
+"""
 
 from __future__ import annotations
 
@@ -20,10 +24,10 @@ from splat_ls.text.span import apply_edits
 from splat_ls.workspace.call_graph import descendants
 
 _MAX_ROUNDS: Final = 20
-"""Overlapping fixes need another round, and so does each level of module calls."""
+"""Limits the rounds. Several are needed if fixes overlap, or if both a module and its callers have fixes."""
 
 _Kind: TypeAlias = tuple[str, str, str]
-"""The real path, code and message of a finding. Unlike its span, they outlast an edit."""
+"""Identifies a finding across edits by `(real path, code, message)`. The span is left out, because edits move it."""
 
 
 class Change(Record, frozen=False):
@@ -35,7 +39,7 @@ class Change(Record, frozen=False):
 
 
 class Fixer:
-    """Edits the workspace's overlay. Each round only checks the modules that read a changed file."""
+    """Fixes files as unsaved text in the workspace. Each round only checks the modules that read a changed file."""
 
     def __init__(self, linter: Linter, files: Sequence[str], *, unsafe: bool) -> None:
         self._linter = linter
@@ -44,7 +48,7 @@ class Fixer:
         self._checked: dict[str, CheckedFile] = {}  # By path.
         self._descendants: dict[str, list[str]] = {}  # The modules that each module calls, directly or not.
         self._readers: dict[str, set[str]] = {}  # The modules whose findings depend on a file, by its real path.
-        self._futile: set[_Kind] = set()  # The findings that came back after their fix.
+        self._futile: set[_Kind] = set()  # The findings that were still there after their unsafe fix.
 
     def fix(self) -> dict[str, Change]:
         """Returns the changes by real path, in the order of the files."""
@@ -60,7 +64,7 @@ class Fixer:
         return {path: changes[path] for path in self._links.targets.values() if path in changes}
 
     def _apply(self, fixable: Mapping[str, Sequence[Report]]) -> dict[str, str]:
-        """Applies one round of fixes, and returns the new texts. A file is restored if a finding comes back."""
+        """Applies one round of fixes, and returns the new texts by real path. A file with a futile fix is restored."""
         expected = Counter(map(self._kind, self.reports()))
         fixed: set[_Kind] = set()
         texts = {}
@@ -122,7 +126,8 @@ class Fixer:
         fixable = [report for report in self.reports() if self._fix_of(report)]
         folders = {module_folder(report.path) for report in fixable}
         innermost = {folder for folder in folders if folders.isdisjoint(self._descendants[folder])}
-        ready = innermost or folders  # In a cycle, no module is innermost.
+        # If the modules call each other in a cycle, none is innermost, so fix them all at once.
+        ready = innermost or folders
         by_file: dict[str, list[Report]] = {}
         for report in fixable:
             if module_folder(report.path) in ready:
@@ -137,7 +142,10 @@ class Fixer:
         return [self._checked[path] for path in self._links.files]
 
     def _record_dependencies(self, path: str) -> None:
-        """Records that a file's module reads this file, its other files, and those of the modules that it calls."""
+        """Records in `_readers` which files the module of `path` depends on.
+
+        These are `path`, the module's other files, and the files of all modules that it calls.
+        """
         workspace = self._linter.workspace
         folder = module_folder(path)
         files = {path}

@@ -9,17 +9,21 @@ from typing import NoReturn
 
 
 class Interrupted(BaseException):
-    """A signal has arrived. click would turn a KeyboardInterrupt into status 1, which means findings."""
+    """Raised on Ctrl-C or SIGTERM.
+
+    It replaces KeyboardInterrupt, which click would turn into exit status 1, the status for findings.
+    """
 
     def __init__(self, signal_number: int) -> None:
         self.signal_number = signal_number
 
     def end_process(self) -> NoReturn:
-        """Ends by the same signal, so that a shell also stops the loop or script around the command."""
+        """Ends the process with the signal it received, so that a shell also stops the loop or script around it."""
         if os.name == "posix":
             signal.signal(self.signal_number, signal.SIG_DFL)
             signal.raise_signal(self.signal_number)
-        os._exit(128 + self.signal_number)  # On Windows, or as the first process of a container.
+        # This is only reached on Windows, or as the first process of a container, which the signal doesn't end.
+        os._exit(128 + self.signal_number)
 
 
 def raise_on_signals() -> None:
@@ -29,12 +33,13 @@ def raise_on_signals() -> None:
         raise Interrupted(number)
 
     for number in (signal.SIGINT, signal.SIGTERM):
-        if signal.getsignal(number) is not signal.SIG_IGN:  # A shell shields background jobs from Ctrl-C.
+        # Leave an ignored signal ignored. That's how a shell protects background jobs from Ctrl-C.
+        if signal.getsignal(number) is not signal.SIG_IGN:
             signal.signal(number, interrupt)
 
 
 def end_with_parent() -> None:
-    """Makes a worker process end when its parent does, even if that is killed."""
+    """Makes a worker process end when its parent does, even if the parent is killed."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     Thread(target=_wait_for_parent, daemon=True).start()

@@ -1,4 +1,7 @@
-"""Merges the findings of a file that several modules link."""
+"""Merges the findings of a file that several modules share through symbolic links.
+
+Such a file is checked once in each module. Equal findings are reported once, with the fixes that all modules agree on.
+"""
 
 from __future__ import annotations
 
@@ -18,18 +21,17 @@ from splat_ls.workspace.links import shared_outside, with_portable_fixes
 
 
 class Links:
-    """The links among the files of a run.
-
-    `targets` has the real path of each file. `files` omits folders that only hold targets, which aren't modules.
-    """
+    """The symbolic links among the files of a run."""
 
     def __init__(self, linter: Linter, files: Sequence[str]) -> None:
         self._linter = linter
         self.targets = {path: os.path.realpath(path) for path in files}
+        """The real path of each file."""
         linked = {real for path, real in self.targets.items() if os.path.dirname(path) != os.path.dirname(real)}
         modules = {os.path.dirname(path) for path in files if path not in linked}
         self.files = [path for path in files if os.path.dirname(path) in modules]
-        self._links: dict[str, list[str]] = {}  # By target.
+        """The files to check. A folder that only holds the targets of links isn't a module, so it's left out."""
+        self._links: dict[str, list[str]] = {}  # Maps a real path to the `files` that resolve to it.
         for path in self.files:
             self._links.setdefault(self.targets[path], []).append(path)
 
@@ -38,7 +40,7 @@ class Links:
         return shared_outside(self.targets)
 
     def merge(self, reports: Sequence[Report]) -> list[Report]:
-        """Returns each finding once. Several modules may read one tfvars file, whose findings come last."""
+        """Removes the duplicates that arise when modules share a file. Findings in tfvars files come last."""
         in_tfvars: dict[tuple[str, Span, str], Report] = {}
         for report in reports:
             if report.at_type:
@@ -48,10 +50,7 @@ class Links:
         return in_code + [in_tfvars[place] for place in sorted(in_tfvars)]
 
     def _merge_code(self, reports: Iterable[Report]) -> list[Report]:
-        """Returns each finding of a linked file once, if possible in the target.
-
-        A fix is only kept if the finding has it in every module that the file belongs to.
-        """
+        """Returns each finding of a linked file once, preferably under the path of the link's target."""
         portable: list[Report] = []
         for path, of_file in groupby(reports, attrgetter("path")):
             portable += self._portable(path, list(of_file))
@@ -67,7 +66,10 @@ class Links:
         return sorted(chosen.values(), key=lambda report: order[report.path])
 
     def _with_common_fixes(self, reports: Sequence[Report]) -> Iterator[Report]:
-        """Drops the fixes that another link lacks: `x.*.id[0]` only becomes `x[0].id` where `x` has `count`."""
+        """Yields the reports with only the fixes that are offered in every module that shares the file.
+
+        For example, `aws_vpc.a.*.id[0]` only becomes `aws_vpc.a[0].id` if `aws_vpc.a` has `count` in all of them.
+        """
         offered = {(report.path, fix.edits, fix.is_safe) for report in reports for fix in report.finding.fixes}
         for report in reports:
             links = self._links[self.targets[report.path]]
@@ -77,7 +79,10 @@ class Links:
             yield replace(report, finding=replace(report.finding, fixes=common))
 
     def _portable(self, path: str, reports: list[Report]) -> list[Report]:
-        """Returns the reports of a file, with portable fixes if a module outside the run may use it."""
+        """Returns the reports of a file. If a module outside the run may share the file, its fixes must be portable.
+
+        A portable fix is right in any module. See `workspace/links.py`.
+        """
         findings = [report.finding for report in reports]
         if not any(finding.best_fix for finding in findings) or path not in self._shared_outside:
             return reports

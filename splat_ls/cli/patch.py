@@ -1,4 +1,4 @@
-"""Changes as a patch that `git apply` and `patch -p1` take."""
+"""Formats changes as a patch for `git apply` or `patch -p1`."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ _ESCAPES: Final = {'"': r"\"", "\\": r"\\", "\t": r"\t", "\n": r"\n", "\r": r"\r
 
 
 def patches(texts: Mapping[str, tuple[str, str]]) -> tuple[str, str]:
-    """Returns the patch that changes all files from their old to their new text, and the folder to apply it in.
+    """Returns `(folder to apply the patch in, patch)`. `texts` maps each path to `(old text, new text)`.
 
-    That's the current one unless a file is outside it, which git doesn't accept.
+    The folder is normally the current one.
+    If a file is outside it, a common ancestor is used, because Git rejects paths with `..`.
     """
     folders = [*map(os.path.dirname, texts)]
     drives = {os.path.splitdrive(folder)[0].lower() for folder in folders}
@@ -42,7 +43,10 @@ def _lines(text: str) -> list[str]:
 
 
 def _name(side: str, path: str) -> str:
-    """Returns a file name as git writes it: in quotes if it has special characters, and with a tab after spaces."""
+    """Returns a file name as Git writes it in a patch.
+
+    A name with special characters is quoted, and a name with spaces is followed by a tab.
+    """
     name = f"{side}/{path}"
     escaped = "".join(map(_escape, os.fsencode(name)))
     if escaped != name:

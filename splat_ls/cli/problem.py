@@ -33,9 +33,12 @@ class Problems:
         self.errors: list[Problem] = []
         self.warnings: list[Problem] = []
         self.unreadable: list[Problem] = []
-        """Warnings about files that the checked ones depend on. Another problem at the same place replaces one."""
+        """Warnings about unreadable files that the checked files depend on.
+
+        Such a warning is dropped if another problem has the same path and line.
+        """
         self.with_syntax_errors: set[str] = set()
-        """The files whose own check has found a syntax error. Their entries in `unreadable` would repeat it."""
+        """The checked files that have a syntax error. Their warnings in `unreadable` are dropped as duplicates."""
         self.coverage = Coverage()
 
     def error(self, message: str, path: str | None = None, line: int | None = None) -> None:
@@ -52,7 +55,7 @@ class Problems:
         self.coverage.extend(other.coverage)
 
     def by_level(self) -> list[tuple[str, Problem]]:
-        """Returns each distinct problem with its level, warnings first."""
+        """Returns `(level, problem)` for each distinct problem, warnings first."""
         named = {(problem.path, problem.line) for problem in self.errors + self.warnings}
         unreadable = [problem for problem in self.unreadable if (problem.path, problem.line) not in named]
         unreadable = [problem for problem in unreadable if problem.path not in self.with_syntax_errors]

@@ -20,7 +20,8 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
         words += ["--select", ",".join(options.select)]
     if options.ignore:
         words += ["--ignore", ",".join(options.ignore)]
-    if options.exclude is not None:  # An empty `--exclude` replaces the setting too.
+    # Repeat even an empty `--exclude`, because it overrides the setting `exclude`.
+    if options.exclude is not None:
         words += ["--exclude", ",".join(options.exclude)]
     if options.extend_exclude:
         words += ["--extend-exclude", ",".join(options.extend_exclude)]
@@ -39,10 +40,10 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
 
 
 def _paths_to_fix(reports: Sequence[Report], paths: Sequence[str]) -> list[str]:
-    """Returns the files with fixable findings. A folder in `paths` stands for the files in it.
+    """Returns the files with fixable findings. If a folder in `paths` contains a file, the folder is returned instead.
 
-    Repeating `paths` isn't enough, because only `check` goes from a file to its module.
-    For example, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.
+    Repeating `paths` isn't enough, because `check` expands tfvars files to their module, and `fix` doesn't. For
+    example, if `envs` only holds tfvars, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.
     """
     given = set(map(os.path.abspath, paths))
     targets = set()

@@ -19,7 +19,7 @@ def rules_command(*, output_format: str) -> None:
 
 
 def markdown() -> Iterator[str]:
-    """Yields the table in the manual."""
+    """Yields the lines of the manual's table of rules."""
     yield "| Rule | Severity | What it finds |"
     yield "|---|---|---|"
     yield from (f"| `{rule.code}` | {rule.severity.value} | {rule.summary} |" for rule in RULES)

@@ -1,4 +1,8 @@
-"""Recognizes the lines of code in a baseline, also after `fmt` or `splat-ls fix` has respelled them."""
+"""Recognizes the lines of code in a baseline, even after `terraform fmt` or `splat-ls fix` has rewritten them.
+
+Two lines match if they have the same tokens, in any order.
+The order is ignored because a fix can change it: `x.*.a[i]` becomes `x[i].a`.
+"""
 
 from __future__ import annotations
 
@@ -10,24 +14,26 @@ from typing import Final
 _MAX_TEXT: Final = 200
 
 _TOKEN: Final = re.compile(r"\w+|[-+/%=!<>&|?:,]")
-"""Names, numbers and operators. Other punctuation comes and goes: `x.*.a`, `x.0`, `(x[*].a)[0]`, `"${x}"`.
+"""Matches names, numbers and operators.
 
-The lexer can't read a single line, which may start inside a heredoc or a string.
+Other punctuation is ignored, because rewriting changes it: `x.*.a` becomes `x[*].a`, and `"${x}"` becomes `x`.
+The real lexer can't be used, because a single line may start inside a heredoc or a string.
 """
 
 
 def stored_text(line: str) -> str:
-    """Returns what a baseline stores of a line: its start, with single spaces."""
-    line = line.encode("utf-8", "replace").decode()  # Comments can have any bytes.
+    """Returns a line as a baseline stores it: with whitespace collapsed, and truncated to `_MAX_TEXT` characters."""
+    # Replace invalid UTF-8, which a comment may contain, so that the baseline is valid JSON.
+    line = line.encode("utf-8", "replace").decode()
     return " ".join(line.split())[:_MAX_TEXT]
 
 
 class StoredLines:
-    """The texts in a baseline. The order of their tokens doesn't count, because `x.*.a[i]` becomes `x[i].a`."""
+    """An index of the lines that a baseline stores."""
 
     def __init__(self, texts: Iterable[str]) -> None:
-        self._whole: dict[tuple[str, ...], list[str]] = {}  # By their sorted tokens.
-        self._cut: dict[str, list[str]] = {}  # With their tokens.
+        self._whole: dict[tuple[str, ...], list[str]] = {}  # The complete lines, by their sorted tokens.
+        self._cut: dict[str, list[str]] = {}  # Maps each truncated line to its tokens.
         for text in dict.fromkeys(texts):
             tokens = _TOKEN.findall(text)
             if tokens and len(text) == _MAX_TEXT:
@@ -36,12 +42,13 @@ class StoredLines:
                 self._whole.setdefault(tuple(sorted(tokens)), []).append(text)
 
     def matching(self, line: str) -> Iterator[str]:
-        """Yields the texts that may stand for a line, starting with the one that would be stored today."""
+        """Yields the stored texts that may be a spelling of `line`. `stored_text(line)` always comes first."""
         yield stored_text(line)
         tokens = _TOKEN.findall(line)
         yield from self._whole.get(tuple(sorted(tokens)), ())
         counts = Counter(tokens)
         for text, (*complete, last) in self._cut.items():
-            # A respelling moves the cut, which may also have split a name.
+            # A truncated text matches if `line` contains all of its tokens, because a rewritten line would be cut at
+            # another point. The last token may be cut in half, so it only has to be a prefix.
             if any(token.startswith(last) for token in counts) and Counter(complete) <= counts:
                 yield text

@@ -14,9 +14,10 @@ from splat_ls.sources.file_names import module_folder
 
 
 def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str]) -> None:
-    """Warns of each name that none of a settings file's modules has, if `paths` include the settings file's folder.
+    """Warns about each name in `var-files` that exists in none of the modules that use the settings file.
 
-    Otherwise, the module that has the file may just not be checked.
+    A settings file is skipped unless `paths` cover its whole folder.
+    Otherwise, the listed file might exist in a module that this run doesn't check.
     """
     folders = [os.path.abspath(path) for path in paths if os.path.isdir(path)]
     for settings_file, modules in _modules_by_settings_file(linter, files).items():

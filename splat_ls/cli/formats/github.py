@@ -19,7 +19,10 @@ _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 
 
 def github(reports: Sequence[Report]) -> Iterator[str]:
-    """Yields a command for each finding. The log only shows its message, so that has the place, too."""
+    """Yields a workflow command for each finding.
+
+    The message repeats the location, because the job's log shows nothing but the message.
+    """
     folder = repository()
     for report in reports:
         finding = report.finding
@@ -28,7 +31,7 @@ def github(reports: Sequence[Report]) -> Iterator[str]:
         end = region.end
         path = visible(_escaped(format_filename(relative_path(report.path, folder))))
         path = path.replace(":", "%3A").replace(",", "%2C")
-        # Columns are only allowed within one line.
+        # GitHub only allows columns if the annotation starts and ends on the same line.
         columns = f",col={start.column},endColumn={end.column}" if start.line == end.line else ""
         command = _COMMANDS.get(finding.severity, "notice")
         place = f"file={path},line={start.line},endLine={end.line}{columns}"

@@ -31,7 +31,8 @@ def full(reports: Sequence[Report]) -> Iterator[str]:
             yield f"{gutter} |"
             yield f"{number} | {line}"
             yield f"{gutter} | {style(carets, fg=_COLOURS[finding.severity.value])}"
-        shown_fixes = 1 if finding.best_fix else 2  # Without a best one, the author has to choose.
+        # If there's no best fix, show two fixes, because the author has to choose.
+        shown_fixes = 1 if finding.best_fix else 2
         for fix in finding.fixes[:shown_fixes]:
             yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
         for note in report.notes:
@@ -68,7 +69,7 @@ def _found(reports: Sequence[Report], fix_command: str) -> str:
     total = len(reports)
     paths = {report.path for report in reports}
     found = f"{counted(total, 'finding')} in {counted(len(paths), 'file')}."
-    # `check --level hint` shows hints, but `fix` never works on them.
+    # Don't count hints as fixable. `check --level hint` shows them, but `fix` never works on them.
     findings = [report.finding for report in reports if report.finding.severity is not Severity.HINT]
     safe = sum(finding.safe_fix is not None for finding in findings)
     unsafe = sum(finding.best_fix is not None for finding in findings) - safe
@@ -82,9 +83,9 @@ def _found(reports: Sequence[Report], fix_command: str) -> str:
 
 
 def var_file_hint(reports: Sequence[Report], called: Collection[str]) -> str | None:
-    """Returns advice if some findings may only come from defaults that a tfvars file replaces.
+    """Returns advice to use `--var-file` if a finding assumes the variables' defaults.
 
-    `called` are the folders of the called modules, which get no tfvars.
+    Findings in `called`, the folders of the called modules, are ignored, because tfvars only apply to root modules.
     """
     if not any(report.finding.assumes_defaults and module_folder(report.path) not in called for report in reports):
         return None
@@ -92,7 +93,7 @@ def var_file_hint(reports: Sequence[Report], called: Collection[str]) -> str | N
 
 
 def subject(number: int, total: int) -> str:
-    """Returns how a sentence about some of the findings begins."""
+    """Returns the subject of a sentence about `number` of `total` findings: "It", "All", or the number."""
     if number < total:
         return str(number)
     return "It" if total == 1 else "All"
@@ -109,14 +110,14 @@ def _head(report: Report) -> str:
 
 
 def _excerpt(report: Report) -> tuple[str, str]:
-    """Returns the source line and the carets below the finding, cut around it if the line is long."""
+    """Returns `(source line, carets that underline the finding)`."""
     line = report.lines[0].removeprefix(BYTE_ORDER_MARK)
     region = report.region
     start = region.start.column - 1
     end = region.end.column - 1
     if region.end.line != region.start.line:
         end = len(line)
-    # A long line is cut so that the finding starts in its first quarter.
+    # Cut a long line to `_MAX_WIDTH`. Start a quarter of that width before the finding, if the line allows it.
     first = max(0, min(start - _MAX_WIDTH // 4, len(line) - _MAX_WIDTH))
     shown = line[first : first + _MAX_WIDTH]
     if not shown.isprintable():

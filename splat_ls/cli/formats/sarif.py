@@ -95,8 +95,9 @@ def _notification(level: str, problem: Problem, folder: str) -> dict[str, Any]:
 
 
 def _message(text: str) -> dict[str, str]:
-    """Returns a message in which `{0}` is no placeholder, and `[text](address)` no link."""
-    if "](" in text:  # Otherwise, brackets need no escapes, which a viewer might show in every `[*]`.
+    """Returns a SARIF message, escaped so that viewers don't read `{0}` as a placeholder or `[text](url)` as a link."""
+    # Only escape brackets if they could form a link, because a viewer might show the backslashes in every `[*]`.
+    if "](" in text:
         text = re.sub(r"[\[\]\\]", r"\\\g<0>", text)
     return {"text": text.replace("{", "{{").replace("}", "}}")}
 
@@ -124,7 +125,7 @@ def _region(region: Region) -> dict[str, int]:
 def _uri(path: str, folder: str) -> str:
     """Returns a file's URI, relative to `folder` if possible.
 
-    GitHub can't show a result in a symbolic link, so a target in `folder` is named instead.
+    A symbolic link is replaced by its target if the target is in `folder`, because GitHub can't show results in links.
     """
     target = Path(os.path.realpath(path))
     real_folder = os.path.realpath(folder)
@@ -132,6 +133,7 @@ def _uri(path: str, folder: str) -> str:
         relative = target.relative_to(real_folder).as_posix()
     else:
         relative = relative_path(path, folder)
-    if os.path.isabs(relative):  # It's on another drive of Windows.
+    # On Windows, a file on another drive has no relative path.
+    if os.path.isabs(relative):
         return Path(relative).as_uri()
     return quote(relative, errors="surrogateescape")
