@@ -1,4 +1,41 @@
-"""Reports the failures inside a child module at the arguments of its `module` block."""
+"""Reports the failures inside a child module at the arguments of its `module` block.
+
+For example, this child module works with its default, but the call leaves `vm` without instances:
+
+    # main.tf
+    module "web" {
+      source = "./web"
+      create = false
+    }
+
+    # web/main.tf
+    variable "create" { default = true }
+    resource "terraform_data" "vm" { count = var.create ? 1 : 0 }
+    output "id" { value = terraform_data.vm[0].id }
+    output "ip" { value = terraform_data.vm[0].output }
+
+Checking the argument `create = false` has five steps:
+
+1. Blame (`argument_failures`). The child module is evaluated with the call's arguments, and both outputs fail at `[0]`.
+   Neither fails if `var.create` is unknown, so both failures are blamed on `create`. A failure that can't be blamed on
+   any argument would be reported at `source`.
+2. Look for a finding in the child (`_cause_reported_in_child`). Checked without this call, `web` doesn't fail, so
+   `child_cause` is None.
+3. Group (`_group_of`). Both failures are about a missing value, so they form one group. Only the first is reported.
+4. Explain (`explain_failures`). The rule `fails-by-default` returns a violation at `terraform_data.vm[0].id`.
+5. Move that violation to the argument (`at_argument`). A module should cope with being switched off
+   (`_is_module_at_fault`), so the rule's fix is kept as a help text. It's never applied.
+
+The result is one finding:
+
+    main.tf:3:12: warning[fails-by-default]: This makes the module's `output.id` fail: `terraform_data.vm` is empty
+      = note: The module fails at web/main.tf:3:23
+      = help: There, use `one(terraform_data.vm[*].id)`
+
+With `default = false`, `web` also fails without the call, and gets a finding in web/main.tf. Step 2 then returns the
+cause of that finding. The call is still reported, because `web` may not be among the checked files. But the two
+findings share their cause, so an ignore comment at `output "id"` hides both.
+"""
 
 from __future__ import annotations
 
@@ -42,10 +79,13 @@ def call_violations(argument: AttributeContext, rules: Sequence[Rule], off: Coll
 
 
 def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list[ReportedViolation]:
-    """Returns the violations at an argument: the first of each group of failures."""
+    """Returns one violation for each group of failures that's blamed on `argument`."""
     failures = argument_failures(argument)
     if not failures or unexpected_failures(argument) or is_built_from_wrong_shape(argument.root, rules):
-        return []  # `subnet = [x[*].id]` has a finding of its own.
+        # Skip an argument that's wrong in itself, such as the nested list `[aws_subnet.a[*].id]`. It already has a
+        # finding, and the child module's failures are probably a consequence.
+        return []
+    # Only the first failure of each group is reported, so sort errors before warnings.
     by_address = sorted(failures, key=_address_if_unknown)
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
@@ -57,16 +97,19 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
                 found[group] = at_argument(inner, blamed, argument, child_cause)
                 if _is_module_at_fault(blamed.failure, argument.module, rules):
                     found[group] = replace(found[group], child_violation=with_fix_locations(inner).violation)
+    # A violation goes to the end if the child module reports its cause too.
     return sorted(found.values(), key=lambda reported: reported.child_code is not None)
 
 
 def _is_module_at_fault(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> bool:
-    """Returns whether to suggest a fix in the child module, rather than blame the argument.
+    """Returns whether to suggest a change to the child module, because the module is wrong rather than the argument.
 
-    If one caller passes a list where the module expects a map, adding `toset` in the module would break other callers.
+    That's the case if a value is absent, or if the module has a finding for the failure even without this call.
+    Otherwise, the change could break other callers: adding `toset` for one caller's list breaks another caller's map.
     """
     if is_absence(failure.site):
-        return True  # It should cope with `create = false`.
+        # A module should cope with null, empty and missing values, such as the instance that `create = false` removes.
+        return True
     failing_module = failure.attribute.for_any_caller(caller).module
     return _cause_reported_at_failure(failure, failing_module, rules) is not None
 
@@ -84,20 +127,31 @@ def _address_if_unknown(blamed: BlamedFailure) -> str:
 def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable:
     """Returns a key that's equal for the failures that share one finding at an argument."""
     if child_cause is None and blamed.failure.site.failure.kind is FailureKind.COMPUTED:
-        return FailureKind.COMPUTED  # `ids = [x.id]` is one mistake, however many blocks take it for their keys.
+        # All "known after apply" failures share a finding. Passing an unknown ID is one mistake, however many blocks
+        # use the ID in their `for_each`.
+        return FailureKind.COMPUTED
     if child_cause is None:
-        return blamed.lacks_value  # One finding for a wrong shape, and one for a missing value.
+        # The other failures that only this call causes form two groups: missing values and wrong shapes.
+        return blamed.lacks_value
     if blamed.variable is None:
-        return World.ANY_CALLER  # One finding is enough to say that the module is broken.
-    return child_cause.cause  # A comment in the module hides this cause, and mustn't hide the others.
+        # No variable is to blame, so the child module fails for every caller. One finding is enough to say so.
+        return World.ANY_CALLER
+    # Each cause that the child module reports gets a separate finding. Otherwise, an ignore comment for one cause would
+    # hide the others too.
+    return child_cause.cause
 
 
 def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> ChildCause | None:
-    """Returns the cause of the innermost finding that a failure gets when the called modules are checked themselves."""
+    """Returns the cause of the finding that `failure` gets when the child module is checked without this call.
+
+    Returns None if there's no such finding. With nested calls, the finding in the innermost module wins. The `calls` of
+    the returned cause start at `caller`.
+    """
     call = failure.attribute.calls[0].name
     child = local_module(caller, [call])
     if child is None:
-        return None  # An installed module has no findings.
+        # Modules that `init` installs aren't checked, so they have no findings.
+        return None
     in_child = failure.in_called_module
     if in_child.attribute.calls:
         found = _cause_reported_in_child(in_child, child, rules) or _cause_reported_at_call(in_child, child, rules)
@@ -110,6 +164,7 @@ def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Seque
 
 
 def _cause_reported_at_failure(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> ChildCause | None:
+    """Returns the cause of the finding at the failing code, if there is one. `module` contains that code."""
     attribute = AttributeContext(module, failure.attribute.placed)
     for reported in violations_in_module(attribute, rules, off=()):
         violation = reported.violation
@@ -119,6 +174,7 @@ def _cause_reported_at_failure(failure: ChildFailure, module: Module, rules: Seq
 
 
 def _cause_reported_at_call(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> ChildCause | None:
+    """Returns the cause of the finding at a nested call, if there is one. `module` contains that call."""
     call = failure.attribute.calls[0].block
     for blamed in blamed_failures(module, call):
         if blamed.failure.identity != failure.identity:
