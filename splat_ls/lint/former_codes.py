@@ -1,7 +1,7 @@
 """The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
 
 When a change moves findings to another rule, add a row to `_BY_WORLD` or a table like it. `scripts/compare.py` shows
-those that return. The cases in `_older_codes` are frozen: they describe releases, not today's rules.
+the hidden findings that reappear. The cases in `_older_codes` are frozen: they describe releases, not today's rules.
 """
 
 from __future__ import annotations
@@ -22,18 +22,21 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Tuple, has_splat
 
 _BY_WORLD: Final = {
-    # The world, and whether a value is missing there.
+    # The key is `(world, whether a value is missing)`.
     (World.PLAN, False): "fails-by-default",
     (World.CALL, False): "type-mismatch",
     (World.CALL, True): "fails-by-default",
 }
-"""The code that all such findings had before they got that of their rule."""
+"""The catch-all codes that findings in plans and calls had before they were assigned to specific rules."""
 
 _NEVER_MOVED: Final = frozenset({"count-unknown", "for-each-unknown"})
-"""The rules that have always had their own code, in any world."""
+"""The rules whose findings have always had the same code, in every world."""
 
 CODES_BEFORE_FIX: Final = {"wrong-instance-key": ("type-mismatch", "missing-splat")}
-"""The codes that the failure of `x[2].id` may have had while it was spelled `x.*.id[2]`. Only baselines use them."""
+"""Maps a rule to the codes that its finding may have had before `fix` rewrote a legacy splat.
+
+For example, `x.*.id[2]` becomes `x[2].id`, and another rule then reports the failure. Only baselines use this table.
+"""
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
 _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
@@ -41,7 +44,7 @@ _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "ma
 
 
 def former_codes(reported: ReportedViolation) -> Iterator[str]:
-    """Yields the other codes that a violation of a rule has had."""
+    """Yields the codes under which earlier versions reported a violation."""
     if reported.rule.code in _NEVER_MOVED:
         return
     lacks_value = reported.blamed.lacks_value if reported.blamed else reported.rule.explains_absence
@@ -51,10 +54,10 @@ def former_codes(reported: ReportedViolation) -> Iterator[str]:
 
 
 def overlapping_codes(violation: Violation) -> Iterator[str]:
-    """Yields the other rules that report the same failure if inference knows a little less, or a little more.
+    """Yields the codes of the rules that would report the same failure if inference knew a little less or more.
 
-    Any release can move a finding between them. That counts for comments and baselines, which name a line. But turning
-    `fails-by-default` off mustn't hide every failure.
+    Any release can move a finding between these rules, so ignore comments and baselines accept all of their codes.
+    Settings don't, because turning off `fails-by-default` would then hide nearly every failure.
     """
     attribute = violation.context.attribute
     sites = [FailureSite(attribute, failure) for failure in violation.explains]
@@ -66,7 +69,8 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
         if (reference := block_reference(site.context)) and reference.key is site.step:
             yield "wrong-instance-key"
         if missing_instance(site):
-            yield "fails-when-off"  # It moves whenever the default of the switch changes.
+            # The finding moves to or from `fails-when-off` whenever the default of the switch changes.
+            yield "fails-when-off"
 
 
 def _older_codes(code: str, violation: Violation) -> Iterator[str]:
@@ -79,27 +83,34 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             if subject.step and has_splat(context.node):
                 yield from _codes_of_use(context)
         case FailureSite() if code == "wrong-instance-key":
-            yield "type-mismatch"  # `[for zone in local.zones : x[zone]]`
+            # A wrong key from a loop used to be a type mismatch: `[for zone in local.zones : x[zone]]`.
+            yield "type-mismatch"
         case FailureSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
-            # A splat that fails used to count as a list, so its use was reported: `"id-${x[*].id[0]}"`.
+            # A failing splat used to be inferred as a list, so the use of that list was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
-            # So does the splat of a remote module's output, until `init` shows that it's a map.
+            # The splat of a remote module's output is inferred as a list until `init` shows that the output is a map.
+            # Before `init`, the use of that list is reported.
             yield from _codes_of_use(context)
         case FailureSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
-            yield "type-mismatch"  # `"ids: ${sort(x[*].id)}"`
+            # A list in a string used to be a type mismatch unless it was a bare splat: `"ids: ${sort(x[*].id)}"`.
+            yield "type-mismatch"
         case Splat() if code == "invalid-splat" and subject.site.is_legacy:
-            yield "legacy-splat-index" if subject.site.rest else "legacy-splat"  # `aws_subnet.*.id`
+            # An invalid legacy splat used to be reported as merely legacy: `aws_subnet.*.id`.
+            yield "legacy-splat-index" if subject.site.rest else "legacy-splat"
         case Splat() if code == "legacy-splat" and subject.role is Role.MAP and not subject.each_code:
-            yield "map-splat"  # `merge(module.site.*...)`
+            # A legacy splat of a map with no steps after it used to be a `map-splat`: `merge(module.site.*...)`.
+            yield "map-splat"
         case NodeContext(node=Tuple()) if violation.cause and violation.cause.is_here:
             yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
         case NodeContext() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
-            yield "type-mismatch"  # `chunklist(aws_instance.app, 2)` of a block with `enabled`
+            # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`, where `app`
+            # uses `enabled`.
+            yield "type-mismatch"
 
 
 def _codes_of_use(context: NodeContext) -> Iterator[str]:
-    """Yields the rule that reports any list in a node's place."""
+    """Yields the code of the rule that would report the node if its value were a list."""
     if context.is_in_string:
         yield "splat-in-string"
     if context.is_alone_in_brackets:

@@ -1,6 +1,7 @@
-"""Makes one finding of the uses of each cause in a file. It comes last, after the rules that are off.
+"""Merges the findings in a file that share a cause. Each of those findings is called a *use* of the cause.
 
-If one edit repairs the cause, it's validated once, for the use that's shown. Otherwise, the uses' fixes are joined.
+Grouping comes last, after the findings of disabled rules are dropped. If one edit repairs the cause, that edit is
+validated once, for the use that's shown. Otherwise, the fixes of all uses are joined.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from splat_ls.text.record import replace
 from splat_ls.text.span import Offset
 
 Repair: TypeAlias = Callable[[Offset, Finding], Finding]
-"""Returns a finding, given after the start of its section, with the fixes that edit its cause."""
+"""A callback that gets `(start of a section, finding)`, and returns the finding with the fixes that edit its cause."""
 
 
 def group_key(section_start: Offset, cause: SharedCause) -> Hashable:
@@ -34,7 +35,7 @@ def by_cause(found: Iterable[PlacedFinding]) -> list[list[PlacedFinding]]:
 
 
 def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
-    """Returns the finding of the first use, as severe as the worst, with fixes for all of them."""
+    """Merges `uses` into one finding, which has their highest severity and the fixes for all of them."""
     start, first = min(uses, key=_rank)
     if first.cause is None:
         return start, first
@@ -55,7 +56,7 @@ def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
 
 
 def _rank(use: PlacedFinding) -> tuple[bool, ...]:
-    """Puts a use last if its rule is set to less than a warning, and a finding at the cause itself first."""
+    """Sort key for the use to show: warnings and errors come first, and among them a finding at the cause itself."""
     _, finding = use
     is_at_cause = finding.cause is not None and finding.cause.is_here
     is_hint = finding.severity is Severity.HINT
@@ -64,7 +65,10 @@ def _rank(use: PlacedFinding) -> tuple[bool, ...]:
 
 
 def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
-    """Returns a fix that also makes the edits of others. It's only applied unseen if it repairs all uses that way."""
+    """Returns `fix` with the edits of `others` added. `others` has None for a use without a fix.
+
+    The result only stays automatic if every other use has a fix with the same applicability.
+    """
     whole = replace(fix, edits=compatible([fix, *others]))
     included = [part for part in (fix, *others) if part and part.edits[0] in whole.edits]
     if len(included) > 1:

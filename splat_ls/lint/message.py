@@ -9,20 +9,21 @@ from splat_ls.text.record import Record, replace
 
 
 class Message(Record):
-    """A rule gives the `reason` and the `condition`. The world of the failure gives its sources."""
+    """A rule provides `reason` and `condition`. Most other fields say where the failing values come from."""
 
     reason: str
     condition: str = ""
+    """The clause after "Fails when", if the failure depends on a condition."""
     catch: str | None = None
-    """What `try` or `can` makes of the failure."""
+    """The effect of an enclosing `try` or `can`, such as "the fallback always wins"."""
     files: tuple[str, ...] = ()
-    """The tfvars files that it fails with."""
+    """The tfvars files whose values cause the failure."""
     other_files: tuple[str, ...] = ()
-    """Those that it fails with for another reason, or at another use."""
+    """The tfvars files with which the code fails for another reason, or at another use."""
     defaults: tuple[str, ...] = ()
-    """The variables whose defaults it fails with. They're only named if there are no files, and no condition."""
+    """The variables whose defaults cause the failure. They're only named if `files` and `condition` are empty."""
     needs_arguments: bool = False
-    """Whether it fails with the outputs that a called module has for its arguments."""
+    """Whether the failure depends on the arguments passed to a child module, rather than on a variable."""
 
     def __str__(self) -> str:
         source = self._source
@@ -39,7 +40,7 @@ class Message(Record):
         return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
 
     def also_with(self, files: Iterable[str]) -> Message:
-        """Adds the files that it doesn't name yet. If it names none, it holds for all."""
+        """Adds `files` to `other_files`. A message without files already applies to all files, and stays unchanged."""
         others = {*self.other_files, *files}.difference(self.files)
         return replace(self, other_files=tuple(sorted(others))) if self.files else self
 

@@ -4,8 +4,8 @@ They run apart from the other rules, once for each top-level block:
 
 - Their findings are the same for every caller and in every environment.
 - Their fixes aren't validated. `aws_subnet.privat[*].id` is corrected even if `private` turns out to be a map.
-- The server doesn't cache their findings. Any new declaration can change their advice, so each key in the name of a
-  declaration would otherwise make the server evaluate every attribute that has an undeclared name.
+- The server doesn't cache their findings. Any new declaration can change their advice, so each keystroke in the name of
+  a declaration would otherwise make the server evaluate every attribute that has an undeclared name.
 """
 
 from __future__ import annotations
@@ -31,9 +31,10 @@ def check_names(
     settings: Settings,
     unchecked: list[Unchecked],
 ) -> list[PlacedFinding]:
-    """Returns a finding for each use of a wrong name in some sections, which are given with their `starts`.
+    """Returns a finding for each use of a wrong name. `starts` maps the sections to check to their offsets.
 
-    A crash is added to `unchecked`, unless that has one already: a bug in the parser breaks all rules alike.
+    A crash is only appended to `unchecked` if the list has no crash yet. Otherwise, a bug in the parser would be
+    reported twice, since it also breaks the other rules.
     """
     name_rules = [rule for rule in rules if rule.category is Category.NAMES]
     found: list[PlacedFinding] = []

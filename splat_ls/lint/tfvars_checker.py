@@ -46,11 +46,12 @@ def check_tfvars(
             _, first = uses[0]
             offsets = [placed.start, *(use.span.start for _, use in uses)]
             if not comments_of(tree).hides(first.code, offsets) and not at_type.hides(first.code, [type_span.start]):
-                yield replace(first, cause=None), type_span  # Its cause has no uses in other files.
+                # Clear the cause, which only served to group the findings within this value.
+                yield replace(first, cause=None), type_span
 
 
 def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[str, Span] | None:
-    """Returns the file and the span of a variable's `type`, if it's in one of some files. It may be an override."""
+    """Returns `(path, span)` of a variable's effective `type` after overrides, or None if that's outside `files`."""
     index = module.sources.index
     variable = index.declaration(address)
     if variable is None or variable.typed is None or variable.is_broken:
@@ -66,7 +67,7 @@ def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[
 
 
 def _is_replaced(value: AttributeContext, path: str) -> bool:
-    """Returns whether every plan loads another value after this one, so that the engines never convert it."""
+    """Returns whether a later tfvars file overrides `value` in every plan, so the engines never check its type."""
     index = value.module.sources.index
     last = index.declaration(tfvars_address(value.child_variable))
     return path in index.trees and (last is None or last.arguments.get("value") is not value.placed.attribute)
@@ -84,12 +85,13 @@ def _findings(
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
             if isinstance(violation.subject, FailureSite):
-                # A value that doesn't fit is hidden as a whole, even if only a misspelled key is underlined.
-                # So a comment at `web = {` hides the `imgae` below it, and so does a baseline entry for that object.
+                # An ignore comment or baseline entry for an ill-typed value covers the whole value, even if only one
+                # key is underlined. For example, a comment at `web = {` hides a misspelled key inside the braces.
                 if comments.hides(rule.code, [_short_span(violation.context).start]):
                     continue
             elif fixes:
-                place += f".{fixes[0].replacement}"  # A baseline entry for an unused key mustn't accept a new typo.
+                # Add the corrected key to the path, so that a baseline entry for an unused key doesn't hide a new typo.
+                place += f".{fixes[0].replacement}"
             finding = Finding(
                 rule.code,
                 settings.rules.get(rule.code) or violation.severity or rule.severity,
@@ -106,7 +108,7 @@ def _findings(
 
 
 def _short_span(entry: NodeContext) -> Span:
-    """Returns what to underline for a value. If it has several lines, that's its key, or else its first bracket."""
+    """Returns the span to underline for a value. For a multiline value, that's its key, or else its first bracket."""
     if "\n" not in entry.text or entry.consumer is None:
         return entry.short_span
     if isinstance(entry.consumer, ObjectItem):

@@ -1,4 +1,8 @@
-"""Finds the failing uses of causes in any file, whatever is being checked. Comments and baselines see all of them."""
+"""Finds the uses of a shared cause: the expressions that fail because of it.
+
+An ignore comment or baseline entry at one use can hide the others. So the search also covers files and rules that
+aren't being checked.
+"""
 
 from __future__ import annotations
 
@@ -25,18 +29,21 @@ def uses_in(
 ) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
-    Any failure or wrong shape counts as a use of itself, since it's the cause of findings in callers.
+    A failure or wrong shape without a cause is yielded as its own cause, since it can cause findings in callers.
     """
 
     def find(attribute: AttributeContext) -> list[Finding]:
-        # The check of the file itself reports an attribute that can't be checked.
+        # Ignore the `Unchecked` result. It's reported when the attribute's file is checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
-        if attribute.module.has_environments:  # An `example.tfvars` mustn't bring back what's hidden at calls.
+        # Also check without environments, as callers see the module. Otherwise, adding an `example.tfvars` could remove
+        # an ignored use, and the findings that its comment hides in callers would reappear.
+        if attribute.module.has_environments:
             as_called, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
             spans = {finding.span for finding in findings}
             findings += [finding for finding in as_called if finding.span not in spans]
         uses = [replace(finding, cause=finding.cause or finding.as_cause) for finding in findings]
-        return [use.shifted(-attribute.placed.start) for use in uses if use.cause]  # A local can move in its block.
+        # Cache offsets relative to the attribute, because a local can move in its block without being invalidated.
+        return [use.shifted(-attribute.placed.start) for use in uses if use.cause]
 
     file_module = module.for_file(tree)
     for start, section in zip(tree.starts, tree.sections, strict=False):
@@ -50,12 +57,16 @@ def uses_in(
 
 
 def files_with_uses(cause: SharedCause, module: Module) -> Iterator[tuple[str, Module, SharedCause]]:
-    """Yields the files that can have uses of a cause outside its block, with their module and the cause there."""
+    """Yields `(path, module, cause)` for each file that can have uses of `cause`, also in child modules.
+
+    Each yielded cause is relative to the yielded module. A cause that's confined to one block yields nothing.
+    """
     if cause.address is None:
         return
     for path in module.files:
         yield path, module, cause
     if cause.calls:
         child = module.child(cause.calls[0])
-        assert child  # The value or the failure has come from there.
+        # The cause was found by following this call.
+        assert child
         yield from files_with_uses(replace(cause, calls=cause.calls[1:]), child)

@@ -1,4 +1,8 @@
-"""Recognizes valid fixes that may not be what the author meant, since code and types allow another reading."""
+"""Recognizes valid fixes that may not be what the author meant, because another fix would fit just as well.
+
+`before` is the expression that a fix replaces, and `after` is the replacement. In the examples, `x` is a resource with
+`count` or `for_each`.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ from splat_ls.value.type import MAPS, SEQUENCES
 
 
 def has_other_reading(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether the replaced node could mean something else than its replacement."""
+    """Returns whether the author may have meant something other than `after`."""
     return (
         _passes_list_for_one_value(before, after)
         or _may_read_key(before, after)
@@ -41,14 +45,17 @@ def has_other_reading(before: NodeContext, after: NodeContext) -> bool:
 
 
 def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix takes all elements for `x.id`, though no use asks for them. It may lack a key instead."""
+    """Returns whether a fix turns a traversal into a collection, although some use doesn't require a collection.
+
+    For example, `x.id` becomes `x[*].id`, but the author may have forgotten the key of one instance instead.
+    """
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
     return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 
 def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix for `map[*].id` gives all IDs to code that has no type, but seems to take one."""
+    """Returns whether a fix for `map[*].id` passes all IDs to untyped code that seems to expect a single ID."""
     splat = plain_splat(before)
     new = after.value()
     if splat is None or not splat.source_value.is_map or not new.is_collection:
@@ -56,16 +63,22 @@ def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
     for use in final_uses(before, passes_on=_is_one_of_results):
         match use.consumer:
             case Call(name="format", expand=False):
-                return True  # `format("CN=%s", …)`
+                # `format` usually inserts single values: `format("CN=%s", x[*].id)`.
+                return True
             case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
-                return True  # `{ subnet_id = x[*].id }`
+                # The key ends in the attribute's name, not in its plural: `{ subnet_id = x[*].id }`.
+                return True
             case None if is_opaque(use) and not is_plural(use.placed.attribute.name):
-                return True  # `password = …`
+                # The argument has an unknown type, but a singular name: `password = x[*].result`.
+                return True
     return False
 
 
 def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether `merge(local.defaults, var.untyped)[*].port` may work, because a caller passes the key `port`."""
+    """Returns whether the step after the splat of a map may be meant as a key of the map.
+
+    For example, `merge(local.defaults, var.untyped)[*].port` works if a caller passes the key `port`.
+    """
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.is_instance_map:
@@ -75,12 +88,12 @@ def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _is_one_of_results(use: NodeContext) -> bool:
-    """Returns whether a conditional or `try` passes a value on as it is."""
+    """Returns whether `use` is an operand of a conditional or `try`, which return their results unchanged."""
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
 
 def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix takes all instances of a `for_each` block, where one of them would fit as well."""
+    """Returns whether a fix reads all instances of a `for_each` block, where a single instance would fit as well."""
     bracketed = None
     if isinstance(before.node, Tuple) and len(before.node.items) == 1:
         bracketed = before.inside(before.node.items[0])
@@ -92,28 +105,34 @@ def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
 
     is_repeated = any(iterations(before))
     if bracketed and is_repeated:
-        return True  # `pool_ids = [x.id]` may mean `[x[each.value.pool].id]`.
+        # In a loop or repeated block, brackets suggest one instance: `[x.id]` may mean `[x[each.value.pool].id]`.
+        return True
     if _needs_all_instances(after):
         return False
     if is_repeated:
-        return True  # `subnets = module.net[*].subnets` may mean `module.net[each.value.net].subnets`.
-    return isinstance(reference.key, AttributeStep) and before.consumer is not None  # `{ name = x.name }`
+        # Each iteration may want one instance: `module.net[*].subnets` may mean `module.net[each.value.net].subnets`.
+        return True
+    # Inside a larger expression, a reference without a key or splat may mean one instance: `{ name = x.name }`.
+    return isinstance(reference.key, AttributeStep) and before.consumer is not None
 
 
 def _needs_all_instances(use: NodeContext) -> bool:
-    """Returns whether the use of a block's attribute takes a list, which suggests that no single instance is meant."""
+    """Returns whether `use` is expected to be a list, as in `join(",", x.id)` or `subnet_ids = x.id`."""
     if use.consuming_loop:
         return True
     if parameter := parameter_for(use):
-        return bool(parameter.type.kinds & SEQUENCES)  # `join(",", x.id)`
+        return bool(parameter.type.kinds & SEQUENCES)
     if use.consumer:
         return False
     takes_list = bool(expectation(use.module, use.placed).type.kinds & SEQUENCES)
-    return takes_list and use.value().each.is_primitive  # `subnet_ids = x.id`
+    return takes_list and use.value().each.is_primitive
 
 
 def _takes_key_of_outer_loop(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix writes `x[zone]` in `for zone, … : [for child in … : x.id]`, where `child` may be meant."""
+    """Returns whether a fix picks an instance by an outer loop's variable, where an inner loop's may be meant.
+
+    For example, `x.id` becomes `x[zone].id` in `[for zone in … : [for child in … : x.id]]`.
+    """
     reference = block_reference(after)
     if reference is None:
         return False
@@ -122,13 +141,19 @@ def _takes_key_of_outer_loop(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _indexes_unknown_type(after: NodeContext) -> bool:
-    """Returns whether a fix has `values(x)[*].id["a"]` in it, which only passes because the type of `id` is unknown."""
+    """Returns whether a fix indexes each element of a splat, and is only valid because their type is unknown.
+
+    For example, `values(x)[*].id["a"]` fails if `id` turns out to be a string.
+    """
     inside = [splat for splat in evaluated_splats(after.attribute) if after.contains(splat.context)]
     return any(splat.ends_in_untyped_index for splat in inside)
 
 
 def _passes_unknown_as_list(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix turns `join(",", x.name)` into `x[0].name`, though nothing says that `name` is a list."""
+    """Returns whether a fix passes a value of unknown type to a function that expects a list.
+
+    For example, `join(",", x.name)` becomes `join(",", x[0].name)`, although `name` may well be a string.
+    """
     reference = block_reference(before)
     if reference is None or not isinstance(reference.key, AttributeStep) or after.value().type.kinds:
         return False
@@ -143,7 +168,8 @@ def _takes_collection(use: NodeContext) -> bool:
         case Traversal() | Call(expand=True):
             return True
         case Call():
-            parameter = parameter_for(use)  # `join(",", …)` has a list, but `jsonencode(…)` takes anything.
+            # The parameter has to require a collection, as in `join`. `jsonencode` accepts anything.
+            parameter = parameter_for(use)
             return parameter is not None and bool(parameter.type.kinds & (SEQUENCES | MAPS))
         case None:
             return bool(expectation(use.module, use.placed).type.kinds & (SEQUENCES | MAPS))

@@ -1,4 +1,8 @@
-"""Recognizes valid fixes that change what other code does, in a way that no failure would reveal."""
+"""Recognizes valid fixes that change what other code does, in a way that no failure would reveal.
+
+`before` is the expression that a fix replaces, and `after` is the replacement. In the examples, `x` is a resource with
+`count` or `for_each`. In function names, "nothing" means null, `""` or an empty collection.
+"""
 
 from __future__ import annotations
 
@@ -61,14 +65,16 @@ def _contains_splat(context: NodeContext) -> bool:
 
 
 def _conflicts_with_fallback(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix gives `try(…, "none")` or a conditional another shape, or skips the fallback."""
+    """Returns whether `after` bypasses the fallback of a `try` or conditional, or differs from it in shape."""
     fallbacks = _fallbacks(before)
     if isinstance(after.node, Call) and after.node.name == "one" and before.enclosing_try:
-        return bool(fallbacks)  # `one` returns null instead of failing, so `try` would skip them.
+        # `one` returns null for an empty list instead of failing, so `try` would no longer use its fallbacks.
+        return bool(fallbacks)
     new = after.value()
     if not new.is_collection:
         return False
-    # `try(var.hosts.name, {})` wasn't written for a list.
+    # If the fix introduces a list, all fallbacks have to be lists too. For example, the `{}` in
+    # `try(var.hosts.name, {})` shows that the author expects no list.
     if new.is_sequence and changes_shape(before, after):
         return not all(fallback.is_sequence for fallback in fallbacks)
     return any(fallback.is_primitive for fallback in fallbacks)
@@ -86,7 +92,9 @@ def _fallbacks(context: NodeContext) -> list[Value]:
             return []
     values = [context.value(result) for result in results if result is not node]
     own = [value for value in values if not value.is_null]
-    return own or _fallbacks(context.outer.parent)  # `a ? "none" : (b ? x.id : null)`
+    # If there are only nulls, look at the enclosing expression. In `a ? "none" : (b ? x.id : null)`, the fallback of
+    # `x.id` is `"none"`.
+    return own or _fallbacks(context.outer.parent)
 
 
 def _has_unchecked_reader(context: NodeContext) -> bool:
@@ -94,10 +102,13 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
     uses = list(final_uses(context))
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
     if is_member and any(use.is_for_each for use in uses):
-        return True  # If the elements of `{ a = { ip = x[*].ip }, b = … }` differ in type, no use of them fails.
+        # Validation can miss the readers of one entry in a `for_each`, such as `{ a = { ip = x[*].ip }, b = … }`. If
+        # the entries differ in type, `each.value.ip` has no single type to check.
+        return True
     if any(is_opaque(use) for use in uses):
-        return True  # `jsonencode(x.id)`
-    # Callers can only rely on an output that works today.
+        # The expected shape is unknown, as in `jsonencode(x.id)` or an argument of a remote module.
+        return True
+    # The callers that read an output are unchecked too. But they can only rely on an output that works today.
     if context.attribute.in_plan.inference.failures:
         return False
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
@@ -107,13 +118,15 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
 def _passes_nothing_to_resource(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a resource gets null or an empty value with the defaults, where the plan used to fail.
 
-    That can mean anything: a firewall rule without targets applies to all hosts.
+    An empty argument can be dangerous. For example, a firewall rule without targets applies to all hosts.
     """
     new = after.in_plan
     if not _is_nothing(new):
         return False
     if not _switch_read_by(before) and not _fails_for_nothing(before):
-        return False  # `values(var.users)[*].mail` is empty if there are no users, as the author expects.
+        # An empty result is fine if the fix is about something other than a missing value. For example, the author
+        # expects `values(var.users)[*].mail` to be empty if there are no users.
+        return False
     return _reaches_resource(new)
 
 
@@ -123,7 +136,7 @@ def _is_nothing(context: NodeContext) -> bool:
 
 
 def _switch_read_by(context: NodeContext) -> Declaration | None:
-    """Returns the block of `x.id` or `[x.id]` if it has one instance or none."""
+    """Returns the block `x` that `x.id` or `[x.id]` refers to, if `x` has at most one instance."""
     if isinstance(context.node, Tuple) and len(context.node.items) == 1 and not _contains_splat(context):
         context = context.inside(context.node.items[0]).unwrapped
     reference = block_reference(context)
@@ -158,14 +171,17 @@ def _reaches_resource(context: NodeContext) -> bool:
 def _passes_nothing_on(use: NodeContext) -> bool:
     """Returns whether a null or empty value goes into its consumer's result, instead of being replaced."""
     if isinstance(use.consumer, Conditional) and use.guard.reach is Tristate.NO:
-        return False  # `var.id != null ? var.id : "default"`
+        # The branch isn't taken. For example, `var.id != null ? var.id : "default"` never returns a null `var.id`.
+        return False
     if use.consuming_function in ("coalesce", "coalescelist"):
-        return use.node is children(use.parent.node)[-1]  # Any other argument has a fallback.
+        # These functions skip an empty argument in favor of the next one, so only the last argument has no fallback.
+        return use.node is children(use.parent.node)[-1]
     if is_kept_by_consumer(use):
         return True
     if has_trait(use.consuming_function, Trait.SERIALIZES):
         return True
-    return isinstance(use.consumer, Expression) and _is_nothing(use.parent)  # `toset(…)`, `join(",", …)`
+    # Any other expression passes the value on if its result is null or empty too, as with `toset([])`.
+    return isinstance(use.consumer, Expression) and _is_nothing(use.parent)
 
 
 def _reorders(before: NodeContext, after: NodeContext) -> bool:
@@ -183,10 +199,12 @@ def _reorders(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _changes_length_or_positions(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix flattens a local whose readers count its elements, or pick one."""
+    """Returns whether a fix flattens a local whose readers depend on its length or on the positions of its elements."""
     if not flattens(before, after):
         return False
     uses = [use for use in final_uses(before) if use.attribute.identity != before.attribute.identity]
     if any(use.consuming_function == "length" for use in uses):
-        return True  # It counts the teams in `local.users`, not the users, even if another use fails.
+        # Flattening changes the length. If `local.users` has a list for each team, `length(local.users)` is the number
+        # of teams before the fix, and the number of users after it.
+        return True
     return bool(uses) and is_used_by_position(before)

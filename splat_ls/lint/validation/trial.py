@@ -16,7 +16,10 @@ from splat_ls.text.record import Record
 from splat_ls.text.span import Span, TextEdit
 
 _MAX_ITEMS: Final = 20
-"""In a longer list of items, the others are left out. If each has a finding, the time would grow quadratically."""
+"""In an expression with more items than this, a trial only keeps the item that's being fixed.
+
+Otherwise, the time would grow quadratically if each item has a finding.
+"""
 
 
 class Trial(Record):
@@ -25,7 +28,7 @@ class Trial(Record):
     after: NodeContext
     """The same expression with the fix."""
     masked: AttributeContext
-    """The attribute with an unknown value in that place. Its problems are those that even a perfect fix leaves."""
+    """The attribute with `before` replaced by an unknown value. Even a perfect fix would leave its problems."""
 
 
 def try_fix(subject: NodeContext, fix: Fix) -> Trial | None:
@@ -58,17 +61,18 @@ def changes_shape(before: NodeContext, after: NodeContext) -> bool:
             pass
         case _:
             return True
-    # A traversal that fails has no type, so its splats have to tell which shape was meant.
+    # A failing traversal has no type to compare, so infer the intended shape from its splats.
     old_splats = splats(before)
     if old_splats and not old_splats[0].site.each_steps:
-        return True  # `map[*]` works, and wraps the map in a list.
+        # A bare `map[*]` doesn't fail, but wraps the map in a list. Any fix changes that shape.
+        return True
     if isinstance(after.node, For):
         return after.node.braces or not old_splats
     return not isinstance(after.node, Traversal) or len(splats(after)) > len(old_splats)
 
 
 def flattens(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix puts a list into `flatten` or `one`, or expands it."""
+    """Returns whether a fix wraps a list in `flatten` or `one`, or expands the list with `...`."""
     match after.node:
         case Call(name="flatten" | "one") | Call(expand=True):
             return before.value().is_sequence
@@ -85,7 +89,7 @@ def _enclosing(context: NodeContext, edits: Sequence[TextEdit]) -> NodeContext:
 
 
 def _omit_other_items(context: NodeContext) -> Iterator[TextEdit]:
-    """Yields the edits that reduce the long tuples, objects, templates and calls around a node to the item with it."""
+    """Yields edits that reduce each long tuple, object, template or call around `context` to the item containing it."""
     for parent, child in pairwise((*context.parents, context.node)):
         items = children(parent)
         if len(items) <= _MAX_ITEMS:

@@ -21,7 +21,8 @@ def refers_to_own_block(trial: Trial) -> bool:
     if not keys:
         return False
     block = trial.before.attribute.owner
-    assert block  # The references lead to it.
+    # A self-reference is always inside a declaration.
+    assert block
     if not has_self(trial.after) and block.block.type != "module":
         return True
     if block.repetition in (Repetition.SINGLE, Repetition.ENABLED):
