@@ -1,4 +1,9 @@
-"""Finds the variable of a called module that's to blame for a failure there."""
+"""Finds the variable of a child module that's to blame for a failure in that module.
+
+The call is evaluated again with one variable unknown at a time. If the failure disappears, the variable *holds* the
+failing value. If the failure only becomes uncertain, the variable merely makes the failing code reachable. Several
+variables are often involved, so `culprits` ranks them.
+"""
 
 from __future__ import annotations
 
@@ -21,53 +26,62 @@ from splat_ls.worlds.call_failures import ChildFailure, Evidence
 from splat_ls.worlds.call_path import ChildAttribute
 
 _MAX_ENTRIES: Final = 100
-"""In a longer argument, no entry is named. Each takes an evaluation."""
+"""`failing_entry` skips longer arguments, because each entry costs an evaluation of the call."""
 
 
 def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evidence) -> Iterator[str]:
-    """Yields the names of the variables that a failure needs, the likeliest cause first. The call may not set them."""
+    """Yields the names of the variables that a failure depends on, the likeliest cause first.
+
+    Names can repeat, and can belong to variables that the call doesn't set.
+    """
     call = failure.attribute.calls[0]
     in_child = failure.in_called_module
     called = call.called_by(caller)
 
     def without(name: str) -> Failure | None:
+        """Returns the failure if it still happens while the variable `name` is unknown."""
         return in_child.recurs_from(call.called_by(caller, unknown=name))
 
     def holding_the_value(names: Iterable[str]) -> Iterator[str]:
-        """Yields the variables that the failing value comes from. A switch only leads to it."""
+        """Yields the variables that the failing value comes from, rather than those that only make it reachable."""
         return (name for name in names if without(name) is None)
 
     read = _variables_read(in_child.attribute, child)
     arguments = [placed.attribute.name for placed in attributes_in(call.block)]
+    # An argument is `needed` if the failure depends on its value, and `changed` if it also differs from the default.
     needed = [name for name in arguments if name in read and not evidence.accepts(without(name))]
     values = {name: called.value(f"var.{name}") for name in needed}
     changed = [name for name in needed if not are_equal(values[name], child.in_plan.value(f"var.{name}"))]
-    origin = None if in_child.attribute.calls else failure.site.failure.actual.origin  # Not one in another module.
+    # Ignore the origin of a value in a nested call, because it would name a variable of another module.
+    origin = None if in_child.attribute.calls else failure.site.failure.actual.origin
     origins = [name for name in read if origin == f"var.{name}"]
 
-    # `create_nat = false` leaves no instance, whatever `zones` is.
+    # 1. An argument that matches the kind of failure, such as `create_nat = false` for a missing instance.
     yield from (name for name in changed if _is_evident_cause(values[name], failure))
-    # The typo is in `rules`, although `name` goes into the keys of the instances.
+    # 2. The argument that the failing value is a part of, such as `rules` if one of the rules has a misspelled key.
     yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
-        yield from holding_the_value(changed)  # `create = true` only leads to the typo.
-    # `with_gateway = true` reaches `element(var.ranges, 0)`, which is empty by default.
+        # 3. For a wrong shape, a changed argument that holds the value. A switch only makes such a mistake reachable.
+        yield from holding_the_value(changed)
+    # 4. A changed bool. For example, `with_gateway = true` enables a block that indexes an empty default.
     yield from (name for name in changed if values[name].type.kind is Kind.BOOL)
-    # The call lacks `subnet`, whose null fails. `names` only creates the instances.
+    # 5. The variable that the failing value is a part of, even if the call omits it, such as a null `var.subnet`.
     yield from holding_the_value(origins)
-    # `size = 0` leaves `range(var.size)` empty. An argument that only repeats the default comes second.
+    # 6. An argument that the value is computed from, such as `size = 0` for `range(var.size)[0]`. Arguments that only
+    # repeat the default come second.
     yield from holding_the_value(changed)
     yield from holding_the_value(needed)
-    # The call lacks `size`, whose default is 0.
+    # 7. An omitted variable that the value is computed from, such as `size` with a default of 0.
     yield from holding_the_value(sorted(read.difference(arguments)))
-    # `mode = "spare"` leads an installed module to `local.spares[0]` of its own empty list.
+    # 8. Any changed argument. For example, `mode = "spare"` selects a branch that indexes an empty local.
     yield from changed
 
 
 def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | None:
-    """Returns the `["db"]` or `[1]` of the first entry of an argument that fails alone, unless all of them do.
+    """Returns the index of the entry in a map or list argument that causes the failure, as code: `["db"]` or `[1]`.
 
-    `argument` is evaluated for a plan.
+    The call is evaluated with one entry at a time, and the first failing entry wins. Returns None if no entry or every
+    entry fails. `argument` has to have the values of a plan.
     """
     call = failure.attribute.calls[0]
     value = argument.inference.value
@@ -75,12 +89,16 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
     if not 1 < len(positions) <= _MAX_ENTRIES or value.type.kind is Kind.SET or not value.is_complete:
         return None
     if any(instance.is_read_by(argument.placed) for instance in argument.module.known_instances(argument.placed)[:1]):
-        return None  # With `rules = each.value`, each instance of the call has other entries.
+        # Name no entry if the argument differs between the instances of the call, as in `rules = each.value`.
+        return None
     child = argument.child
-    assert child  # The failure is in there.
+    # The failure was found in this child module.
+    assert child
     if child.value(argument.child_variable).type.kind is Kind.OBJECT:
-        return None  # An attribute that's left out gets its default, which may fail too.
-    received = call.called_by(argument.module).value(argument.child_variable)  # The variable may be sensitive.
+        # An object's attributes can't be tested one by one, because the omitted ones get defaults, which may fail too.
+        return None
+    # Test the value as the child module receives it, because the module may declare the variable sensitive.
+    received = call.called_by(argument.module).value(argument.child_variable)
     if not may_quote(received, Detail.KEYS, argument):
         return None
 
@@ -92,10 +110,12 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
         return not fails_with(other for other in positions if other != position)
 
     if fails_with([]):
-        return None  # The argument is wrong as a whole, like a map for a splat.
+        # The argument fails even without entries, so it's wrong as a whole, like a map where a list is expected.
+        return None
     failing = [position for position in positions if fails_with([position])]
     if _is_lookup(failure.site):
-        # With `var.nets[net.peer]`, an entry also fails alone because it lacks its peer.
+        # Only blame an entry if removing it repairs the call, because entries can refer to each other. With
+        # `var.nets[net.peer]` in the module, even a correct entry fails when it's passed without its peer.
         failing = [position for position in failing if works_without(position)]
     if not 0 < len(failing) < len(positions):
         return None
@@ -104,17 +124,20 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
 
 
 def _is_lookup(site: FailureSite) -> bool:
-    """Returns whether a computed key, or a function such as `index`, may have found nothing."""
+    """Returns whether the failure may be a lookup that found nothing, as in `map[key]` or `index(list, value)`."""
     return site.name is None and site.failure.kind in (FailureKind.ATTRIBUTE, FailureKind.ELEMENT, FailureKind.VALUE)
 
 
 def _is_evident_cause(argument: Value, failure: ChildFailure) -> bool:
-    """Returns whether an argument is unknown, a splat of the wrong type, or switches off what's then missing."""
+    """Returns whether an argument's value matches the kind of failure."""
     site = failure.site
     if site.failure.kind is FailureKind.COMPUTED:
-        return argument.computed_within is not Tristate.NO  # `create = true` isn't to blame next to `topic = x.id`.
+        # For a "known after apply" failure, blame an argument that may contain such a value, like a resource's ID.
+        return argument.computed_within is not Tristate.NO
     if site.failure.kind.is_about_type:
+        # For a type error in the result of a splat or `for`, blame an argument that contains such a result.
         return argument.provenance_within is not None and site.provenance is not None
+    # For a missing instance or a splat that's too short, blame an argument that's false, 0 or an empty splat.
     has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))
     is_off = argument.data in (False, 0) or has_empty_splat
     return is_off and (is_switched_off(site) or site.provenance is not None)

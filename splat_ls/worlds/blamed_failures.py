@@ -1,4 +1,7 @@
-"""Selects the failures that count in a called module, each with the argument that gets the finding."""
+"""Selects the failures in a child module that are worth reporting, and the argument to report each one at.
+
+`lint/call_violations.py` has a worked example.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeh
 
 
 class BlamedFailure(Record):
-    """A failure in a called module. Its path starts with the call."""
+    """A failure in a child module, and the variable to blame. `failure.attribute.calls[0]` is the reported call."""
 
     failure: ChildFailure
     variable: str | None
@@ -37,11 +40,15 @@ class BlamedFailure(Record):
         return is_absence(site) or is_short_splat
 
     def site_in(self, caller: Module) -> FailureSite:
-        """Returns the failure with this caller's values. `failure` is shared with other callers and versions."""
+        """Evaluates the failure again with `caller`'s values, leaving the placeholders unknown.
+
+        `self.failure` comes from a cache that's shared with other callers, and with earlier versions of this caller.
+        """
         inner = self.failure.attribute
         attribute = inner.evaluated_from(without_placeholders(self.failure, caller))
         failure = self.failure.site.recurs_in(attribute)
-        assert failure  # Otherwise, it wouldn't count.
+        # `_blame_failures` only keeps the failures that recur without the placeholders.
+        assert failure
         return FailureSite(attribute, failure, for_any_caller=inner.for_any_caller(caller))
 
 
@@ -69,16 +76,17 @@ def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeConte
 
 
 def without_placeholders(failure: ChildFailure, caller: Module) -> Module:
-    """Returns the caller's plan with the values that count for a failure."""
+    """Returns the caller's plan, in which the variables that are placeholders for `failure` are unknown."""
     arguments = attributes_in(failure.attribute.calls[0].block)
     return caller.with_unknown(placeholders(failure.site, caller, arguments))
 
 
 def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
-    """Yields the problems of a call for the cache, so their failures have no context."""
+    """Yields the reportable failures of a call. They will be cached, so their `ChildFailure.context` is None."""
     placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
     if placed is None:
-        return  # It's an override.
+        # A `module` block without `source` only overrides another block.
+        return
     source = AttributeContext(caller.in_plan, placed)
     child = source.child
     if child is None or not source.is_surely_evaluated:
@@ -96,14 +104,15 @@ def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
         if failure.is_certain:
             yield BlamedFailure(replace(failure, context=None), variable=next(suspects, None))
         elif splat := next((variable for variable in suspects if variable in splats), None):
+            # An uncertain failure is only reported if one of the arguments in `splats` is to blame.
             yield BlamedFailure(replace(failure, context=None), variable=splat)
 
 
 def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
-    """Returns whether a call only fails because the caller's own alternatives are all unset.
+    """Returns whether a call only fails because it forwards several alternative variables, all of them unset.
 
-    The caller leaves the choice to its users, just as the called module does. For example, it passes
-    `cluster = var.cluster` and `pool = var.pool`, and both are null by default.
+    For example, the call passes `cluster = var.cluster` and `pool = var.pool`, and both are null by default. Whoever
+    uses the calling module is expected to set one of them.
     """
     arguments = list(attributes_in(failure.attribute.calls[0].block))
     unknown = placeholders(failure.site, caller, arguments)
@@ -112,7 +121,8 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
     for variable in sorted(variables - unknown):
         value = caller.in_plan.value(variable)
         if value.data not in (None, ""):
-            continue  # It's set, and each test takes an evaluation of the call.
+            # Only test unset variables, because each test costs an evaluation of the call.
+            continue
         recurrence = failure.recurs_from(caller.with_unknown(unknown | {variable}))
         if not is_reportable(failure.site, recurrence):
             deciding_values.append(value)
@@ -122,7 +132,8 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
     """Returns the arguments that pass the result of a splat or `for` to a variable without an exact type.
 
-    Their elements may not be known one by one, so that a failure for each of them is never certain.
+    Such a result may have an unknown length, so a failure in a loop over its elements is never certain. For these
+    arguments, `Evidence.WRONG_TYPE` is enough.
     """
     names = set()
     for placed in attributes_in(call):

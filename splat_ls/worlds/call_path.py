@@ -29,43 +29,44 @@ class CallStep(Record):
         return self.block.labels[0]
 
     def called_by(self, caller: Module, unknown: str | None = None, only: Entries | None = None) -> Module:
-        """Like `Module.called`, for a call that another variant of the caller has already followed."""
+        """Like `Module.called`, but never None. Some variant of `caller` must have resolved this call before."""
         called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)
         assert called  # Variants only differ in their values.
         return called
 
     def shared(self, caller: Module, key: Hashable, compute: Callable[[], T]) -> T:
-        """Shares a result with all calls of the module that have the same arguments."""
+        """Returns `compute()`, cached for all calls that pass the same arguments to the child module."""
         variables = frozenset(f"var.{attribute.name}" for _, attribute in self.block.attributes)
         return self.called_by(caller).shared(key, compute, variables)
 
 
 class ChildAttribute(Record):
-    """An attribute of a module, or of one that `calls` lead to from there."""
+    """An attribute, and the path of module calls that leads to it."""
 
     placed: PlacedAttribute
     calls: tuple[CallStep, ...] = ()
+    """The outermost call comes first. Empty if the attribute is in the current module."""
 
     @property
     def address(self) -> str:
-        """The address of its declaration, after the calls: `module.inner.local.id`."""
+        """The address of the attribute's declaration, prefixed with the calls: `module.inner.local.id`."""
         path = "".join(f"module.{call.name}." for call in self.calls)
         return path + (owner_address(self.placed) or self.placed.blocks[0].type)  # `check` has no address.
 
     @property
     def in_called_module(self) -> ChildAttribute:
-        """The attribute as the module of the first call sees it."""
+        """The same attribute, with a path that starts inside the first call's child module."""
         return replace(self, calls=self.calls[1:])
 
     def behind(self, call: CallStep) -> ChildAttribute:
-        """Returns the attribute as the caller of its module sees it."""
+        """Returns the same attribute, with `call` prepended to its path."""
         return replace(self, calls=(call, *self.calls))
 
     def code_of(self, node: Node) -> FailingCode:
         return FailingCode.of(tuple(call.name for call in self.calls), self.placed, node)
 
     def for_any_caller(self, module: Module) -> AttributeContext:
-        """Returns the attribute in its own module, given the outermost one."""
+        """Returns the attribute without the arguments of any call. `module` is the outermost caller."""
         for call in self.calls:
             child = module.child(call.name)
             assert child  # The path has been followed before.
@@ -73,7 +74,7 @@ class ChildAttribute(Record):
         return AttributeContext(module, self.placed)
 
     def evaluated_from(self, module: Module) -> AttributeContext:
-        """Returns the attribute with the values that a variant of the outermost module gives it."""
+        """Returns the attribute with the arguments of the calls. `module` is a variant of the outermost caller."""
         for call in self.calls:
             module = call.called_by(module)
         return AttributeContext(module, self.placed)

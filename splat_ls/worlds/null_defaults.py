@@ -11,23 +11,25 @@ from splat_ls.value.value import Tristate
 
 
 def null_collection(site: FailureSite, attribute: AttributeContext) -> NodeContext | None:
-    """Returns the `var.names` of `length(var.names)`, given the failure that its null default causes."""
+    """Returns the null collection that causes a failure, such as `var.names` in `length(var.names)`."""
     if not site.context.value().is_null:
-        return None  # In `join(",", [var.name])`, only an element is null.
+        # The operand itself has to be null. In `join(",", [var.name])`, only an element is null.
+        return None
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):
             continue
         if _is_only_tested(reference, site.context):
-            continue  # In `length(var.a == null ? var.b : [])`, the null that fails is `var.b`.
+            # Skip a reference that doesn't supply the value, such as `var.a` in `length(var.a == null ? var.b : [])`.
+            continue
         if reference.value().is_collection and reference.in_plan.value().is_null:
             return reference
     return None
 
 
 def _is_only_tested(reference: NodeContext, operand: NodeContext) -> bool:
-    """Returns whether a reference's value doesn't become that of an operand around it, with the defaults."""
+    """Returns whether `reference` is in a condition inside `operand`, or in a branch that the plan doesn't take."""
     if reference.in_plan.guard.reach is Tristate.NO:
-        return True  # It's in the other branch.
+        return True
     while reference.node is not operand.node:
         parent = reference.parent
         if isinstance(parent.node, Conditional) and parent.node.condition is reference.node:
@@ -37,10 +39,10 @@ def _is_only_tested(reference: NodeContext, operand: NodeContext) -> bool:
 
 
 def null_cause(context: NodeContext, null: Expression) -> SharedCause | None:
-    """Returns the variable, or the attribute of one, that a null expression in an attribute is."""
+    """Returns the shared cause for the expression `null`, if it resolves to a variable or a variable's attribute."""
     root, *steps = resolved_path(context.module, null)
     names = [step for step in steps if isinstance(step, str)]
-    # Only `var.a.b` means the same everywhere, unlike `each.value.b` and `var.a[each.key]`.
+    # Require a constant path such as `var.a.b`. `each.value.b` and `var.a[each.key]` differ from block to block.
     if root != canonical(context.module, Variable(0, 0, "var")) or names != steps or not names:
         return None
     if context.placed.blocks[0].type in ("run", "variables"):

@@ -16,7 +16,10 @@ from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeh
 
 
 def plan_failures(attribute: AttributeContext) -> Iterator[FailureSite]:
-    """Yields the failures that count in a plan, but don't happen for every caller. Their placeholders are unknown."""
+    """Yields the reportable failures that happen with the defaults and tfvars, but not for every caller.
+
+    Each yielded site is evaluated with its placeholders unknown.
+    """
     if not attribute.inference.may_fail or not attribute.in_plan.is_surely_evaluated:
         return
     module = attribute.module
@@ -39,7 +42,8 @@ def _fails_in_general(site: FailureSite, attribute: AttributeContext) -> bool:
     """Returns whether a failure also happens without the defaults, and so has a finding already."""
     for general in failure_sites(attribute):
         is_same = general.failure.operation == site.failure.operation
-        # In `var.name + "-copy"`, the other operand has a finding.
+        # An operator only needs one finding. In `var.name + "-copy"`, `"-copy"` is already reported for every caller,
+        # so a default of `var.name` that isn't a number adds nothing.
         is_same_operator = general.failure.node is site.failure.node and isinstance(site.failure.node, Binary)
         if (is_same or is_same_operator) and not is_intended(general):
             return True
@@ -51,7 +55,8 @@ def deciding_variables(site: FailureSite, module: Module) -> list[str]:
     placed = site.attribute.placed
     variables = sorted(module.variables_read(placed))
     irrelevant = placeholders(site, module, [placed])
-    # Few variables matter, so the others are ruled out in groups.
+    # Bisect, since few variables matter. If the failure remains while a whole group is unknown, the group is
+    # irrelevant. Otherwise, try each half.
     groups = [variables]
     while groups:
         group = groups.pop()
@@ -63,9 +68,9 @@ def deciding_variables(site: FailureSite, module: Module) -> list[str]:
 
 
 def recurrence_without(variables: AbstractSet[str], site: FailureSite, module: Module) -> Failure | None:
-    """Returns the failure of the same operand in a plan that only knows the types of some variables."""
+    """Returns the failure if it still happens in a plan in which `variables` are unknown. Otherwise None."""
     placed = site.attribute.placed
-    # All failures of an attribute ask for the same inferences.
+    # Cache the inference, because each failure of the attribute needs it.
     key = (attribute_key(placed), frozenset(variables))
     failures = module.cached(key, lambda: AttributeContext(module.with_unknown(variables), placed).failures) or ()
     return next((failure for failure in failures if failure.operation == site.failure.operation), None)

@@ -1,4 +1,4 @@
-"""Says where the values of a plan come from, and what they are, as far as a finding may."""
+"""Describes a plan's values for messages: the files that set them and, unless they may be secret, the values."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ def tfvars_values(module: Module, variables: Iterable[str]) -> Iterator[TfvarsVa
     for variable in variables:
         given = module.declaration(tfvars_address(variable))
         declared = module.declaration(variable)
-        if given and declared and given.arguments:  # Without arguments, the file only may set it.
+        # `given` has no arguments if it's uncertain whether the file sets the variable.
+        if given and declared and given.arguments:
             yield TfvarsValue.of(given.path, declared)
 
 
@@ -40,7 +41,7 @@ def reads_only_defaults(attribute: AttributeContext) -> bool:
 
 
 def describe_values(module: Module, variables: Sequence[str]) -> str:
-    """Returns the values of some variables as a clause: `` `var.on` is false``. It's empty unless all can be shown."""
+    """Returns a clause such as "`var.on` is false" for `variables`. It's empty unless all values can be shown."""
     clauses = []
     for variable in variables:
         state = _state(module, variable)
@@ -62,5 +63,6 @@ def _state(module: Module, variable: str) -> str | None:
         return "empty"
     if "…" in text:
         return None  # It's cut off, or partly unknown.
-    reads_as_word = value.data in (None, True, False)  # That includes 0 and 1: "Fails when `var.n` is 0".
+    # Null and bools are shown without backticks. The test also matches 0 and 1: "Fails when `var.n` is 0".
+    reads_as_word = value.data in (None, True, False)
     return text if reads_as_word else as_code(text)
