@@ -1,4 +1,4 @@
-"""Tells a value that's absent from one of the wrong shape."""
+"""Distinguishes the failures of absent values (null, empty or missing) from the failures of wrong shapes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ def is_absence(site: FailureSite) -> bool:
     if failure.actual.length != 0:
         return False
     if failure.kind is FailureKind.ATTRIBUTE:
-        # A `for` with braces gives an object. `each.value.size` of a written `{}` is a wrong shape.
+        # An empty object is only absent if a `{ for … }` produced it. A literal `{}` that lacks an attribute has the
+        # wrong shape.
         return site.provenance is not None
     return failure.kind is FailureKind.ELEMENT
 
@@ -30,7 +31,7 @@ def is_switched_off(site: FailureSite) -> bool:
 
 
 def missing_instance(site: FailureSite) -> BlockReference | None:
-    """Returns the reference of a failure that reads an instance of a block that has none."""
+    """Returns the failing reference if it reads an instance of a block without instances: `web[0]` with `count = 0`."""
     actual = site.failure.actual
     has_no_instances = actual.length == 0 or actual.is_null  # A block with `enabled = false` is null.
     if not has_no_instances:
@@ -49,7 +50,10 @@ def failing_null(site: FailureSite) -> NodeContext | None:
 
 
 def unused_fallback(null: NodeContext) -> NodeContext | None:
-    """Returns the `{}` of `try(x.optional, {})` or `lookup(x, "optional", {})`, if a null comes from that call."""
+    """Returns the fallback of the `try` or `lookup` that `null` comes from, such as `{}` in `try(x.optional, {})`.
+
+    Both functions return an attribute that exists but is null, instead of using the fallback.
+    """
     null = through_locals(null)
     match null.node:
         case Call(name="try", arguments=(Traversal(), fallback)) | Call(name="lookup", arguments=(_, _, fallback)):

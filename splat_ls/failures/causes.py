@@ -1,6 +1,8 @@
 """Traces a failure back to the expression that has the wrong shape.
 
-A suspect is only the cause if replacing it makes the failure go away.
+`possible_causes` visits the expressions that the failing value is built from, through loops and locals. Each detector
+below recognizes one kind of mistake, and returns a *suspect*: the expression, with code to replace it. A suspect is
+only a cause if the replacement makes the failure go away.
 """
 
 from __future__ import annotations
@@ -43,7 +45,7 @@ from splat_ls.text.span import Span, TextEdit, apply_edits
 from splat_ls.value.failure import FailureKind
 
 ANY_VALUE: Final = "(_)"
-"""Code for a value of which nothing is known, so no use of it fails."""
+"""Source code that evaluates to a completely unknown value, which is valid wherever it's used."""
 
 
 class CauseKind(Enum):
@@ -54,17 +56,18 @@ class CauseKind(Enum):
     EMPTY_FALLBACK = "`on ? x : []`, where only the `[]` says that the result is a list"
     SWAPPED_VARIABLES = "`for value, key in …`"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
-    PLACEHOLDER = "a `dynamic` block over `[1]`, whose content takes the 1 for an object"
+    PLACEHOLDER = "a `dynamic` block over `[1]`, whose content uses the 1 as an object"
 
 
 class Cause(Record):
-    """An expression that makes its uses fail, and the code with which they work."""
+    """An expression that makes its uses fail."""
 
     kind: CauseKind
     context: NodeContext
     repair: str
+    """A replacement for the expression that makes the failure go away."""
     message: str | None = None
-    """Replaces the message about the failing use, if that would hide the point."""
+    """Replaces the message about the failing use, where that message would be misleading."""
 
 
 def possible_causes(site: FailureSite) -> Iterator[Cause]:
@@ -72,7 +75,9 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
-        detectors.append(_one_object)  # If `upper(rule.value.name)` gets null, the block has found its element.
+        # A null operand rules out `_one_object`. If `upper(rule.value.name)` fails for null, `rule.value` does have a
+        # `name`, so the block iterates over the right elements.
+        detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected
     if expected is None or not would_parse_strings(site.failure.actual, expected):
@@ -89,7 +94,11 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
 
 
 def empty_fallback(fallback: NodeContext) -> Cause | None:
-    """Suspects the `[]` of `fileexists(path) ? jsondecode(file(path)) : []`, whose other result can have any type."""
+    """Suspects an empty fallback of the wrong kind, in a conditional whose other result has an unknown type.
+
+    For example, only the `[]` makes `fileexists(path) ? jsondecode(file(path)) : []` a list. If the result is used as a
+    map, the fallback should be `{}`.
+    """
     if not isinstance(fallback.node, Tuple | Object) or not isinstance(fallback.consumer, Conditional):
         return None
     optional = optional_collection(fallback.module, fallback.consumer)
@@ -105,23 +114,29 @@ def empty_fallback(fallback: NodeContext) -> Cause | None:
 
 
 def _swapped_variables(source: NodeContext) -> Cause | None:
-    """Suspects `for host, name in var.hosts : host.ip`, where the key is used as an object and the value isn't."""
+    """Suspects swapped loop variables, as in `for host, name in var.hosts : host.ip`."""
     loop = source.consuming_loop
     if loop is None or loop.key_name is None:
         return None
     if loop.key_name in ("k", "key", *COUNTERS):
-        return None  # In `{ for k, v in x : k.name => v }`, it's `k.name` that's wrong.
+        # A conventional name for the key shows that the order is intended. In `{ for k, v in x : k.name => v }`, the
+        # mistake is `k.name`.
+        return None
     whole = source.outer.parent
     if not any(_takes_key_for_element(site, loop, loop.key_name) for site in failure_sites(source.attribute)):
         return None
     if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
-        return None  # `name.port` shows that the author knows which one is the element.
+        # The loop also reads from its second variable, as in `name.port`, so the author knows that it's the element.
+        return None
     message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
     return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
 
 
 def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name: str) -> bool:
-    """Returns whether a failure in `for host, name in …` is like that of `host.ip` or `name => host`."""
+    """Returns whether a failure comes from confusing the key and the element of `loop`.
+
+    In `for host, name in …`, `host.ip` reads an attribute of the key, and `name => host` uses the element as a key.
+    """
     iteration = binding_iteration(site.context)
     if iteration is None or iteration.source.node is not loop.source:
         return False
@@ -140,7 +155,7 @@ def _with_swapped_names(loop: For | TemplateFor, text: str) -> str:
 
 
 def _one_object(context: NodeContext) -> Cause | None:
-    """Suspects the `for_each = var.disk` of a `dynamic` block, and `var.on ? var.disk : {}`."""
+    """Suspects a `dynamic` block that iterates over a single object: `var.disk`, or `var.on ? var.disk : {}`."""
     if not context.is_dynamic_for_each:
         return None
     context = context.unwrapped
@@ -161,7 +176,10 @@ def _one_object(context: NodeContext) -> Cause | None:
 
 
 def _placeholder(context: NodeContext) -> Cause | None:
-    """Suspects the `for_each = var.disk == null ? [] : [1]` of a `dynamic` block that reads `disk.value.size`."""
+    """Suspects a `dynamic` block that iterates over a dummy number, but uses the element as an object.
+
+    For example, the block has `for_each = var.disk == null ? [] : [1]`, and reads `disk.value.size`.
+    """
     if not context.is_dynamic_for_each:
         return None
     match context.unwrapped.node:
@@ -172,7 +190,7 @@ def _placeholder(context: NodeContext) -> Cause | None:
 
 
 def _not_expanded(context: NodeContext) -> Cause | None:
-    """Suspects `coalesce(ids)`, `concat(lists)` and `concat([], lists)`, which just return their last argument."""
+    """Suspects a forgotten `...` in a call that returns its last argument: `coalesce(ids)`, `concat([], lists)`."""
     call = context.node
     if not isinstance(call, Call) or call.expand or not call.arguments:
         return None
@@ -194,7 +212,7 @@ def with_expansion(call: Call, text: str) -> str:
 
 
 def _optional_instance(context: NodeContext) -> Cause | None:
-    """Suspects the local `id = aws_eip.nat[*].id`, if the block has one instance or none."""
+    """Suspects a forgotten `one` in a local such as `id = aws_eip.nat[*].id`, where `nat` has at most one instance."""
     if context.placed.blocks[0].type != "locals":
         return None
     whole = context
@@ -204,20 +222,23 @@ def _optional_instance(context: NodeContext) -> Cause | None:
     if whole.consumer or splat is None or splat.role is not Role.LIST or not has_at_most_one(splat):
         return None
     if is_plural(context.placed.attribute.name):
-        return None  # `ids` is meant to be a list, so it's the reader that's wrong.
+        # A local with a plural name, such as `ids`, is meant to be a list. The mistake is then in the reader.
+        return None
     return Cause(CauseKind.OPTIONAL_INSTANCE, context, f"one({context.text})")
 
 
 def _nested_lists(context: NodeContext) -> Cause | None:
-    """Suspects `[for team in var.teams : [for user in team.users : …]]`, and `[var.a_ids, var.b_ids]`."""
+    """Suspects a list of lists that should be flat, such as nested `for` expressions or `[var.a_ids, var.b_ids]`."""
     match context.node:
         case For(body=Traversal()) if isinstance(context.consumer, Traversal):
-            return None  # In `[for host in var.hosts : host.nics][0].ip`, the steps belong in the loop.
+            # Skip a loop that's followed by steps, which probably belong in its body. For example,
+            # `[for host in var.hosts : host.nics][0].ip` means `host.nics[0].ip` for each host.
+            return None
         case For(braces=False) if context.value().each.is_sequence:
             repair = f"flatten({context.text})"
         case Tuple(items=(Traversal() as item,)) if list_items(context):
             repair = context.placed.text_of(item)
-        # `[["a", 1], ["b", 2]]` is a table, and nested on purpose.
+        # Some inner list has to be more than a literal. A table such as `[["a", 1], ["b", 2]]` is nested on purpose.
         case Tuple() if any(not isinstance(item.node, Tuple) for item in list_items(context)):
             repair = f"flatten({context.text})"
         case _:
@@ -228,7 +249,10 @@ def _nested_lists(context: NodeContext) -> Cause | None:
 
 
 def _picks_inner_list(lists: NodeContext) -> bool:
-    """Returns whether a reader is like `local.ips[count.index]`. `local.pairs[count.index].team` expects no list."""
+    """Returns whether a reader selects one of the inner lists, which shows that the nesting is intended.
+
+    `local.ips[count.index]` is such a reader. `local.pairs[count.index].team` isn't, because it expects an object.
+    """
 
     def search(attribute: AttributeContext) -> bool:
         for use in direct_uses(attribute.context_of(lists.node)):
@@ -238,11 +262,12 @@ def _picks_inner_list(lists: NodeContext) -> bool:
                 return True
         return False
 
-    return lists.attribute.cached((_picks_inner_list, lists.node.start, lists.node.end), search)  # Each use asks.
+    # Cache the search, because each failing use of `lists` needs the result.
+    return lists.attribute.cached((_picks_inner_list, lists.node.start, lists.node.end), search)
 
 
 def _loop_over_lists(context: NodeContext) -> Cause | None:
-    """Suspects the source of `[for nic in var.hosts[*].nics : nic.ip]`."""
+    """Suspects a forgotten `flatten` around the source of a loop, as in `[for nic in var.hosts[*].nics : nic.ip]`."""
     if not context.consuming_loop and not context.is_for_each:
         return None
     value = context.value()

@@ -1,4 +1,4 @@
-"""Each failure of an inference in its attribute."""
+"""Pairs a failure with its attribute, so that rules can inspect the code around the failure."""
 
 from __future__ import annotations
 
@@ -27,21 +27,21 @@ class SiteKind(Enum):
 
 
 class FailureSite(Record):
-    """A failure in its attribute."""
+    """A failure, and the attribute in which it happens."""
 
     attribute: AttributeContext
     failure: Failure
     for_any_caller: AttributeContext | None = None
-    """If only a plan or a call has the failure, the same attribute without those values."""
+    """For a failure that needs the values of a plan or a call, the same attribute without those values."""
 
     @property
     def step(self) -> Step | None:
-        """The step that fails, if it's a step."""
+        """The traversal step that fails, such as `.id` or `[0]`. None if another kind of operation fails."""
         return self.failure.operand if isinstance(self.failure.operand, Step) else None
 
     @property
     def context(self) -> NodeContext:
-        """The context of the operand at fault; for a step, that of its traversal."""
+        """The context of the operand at fault. If a step fails, this is the context of the whole traversal."""
         return self.attribute.context_of(self.failure.node if self.step else self.failure.operand).unwrapped
 
     @property
@@ -88,22 +88,24 @@ class FailureSite(Record):
 
     @property
     def provenance(self) -> Provenance | None:
-        """The splat or `for` that the failing operation uses the result of."""
+        """The splat or `for` whose result the failing operation uses."""
         failure = self.failure
         if self.step:
             return failure.actual.provenance
         if failure.expected and missing_attribute(failure.actual, failure.expected):
-            return failure.actual.provenance  # In `role = module.role`, it doesn't matter how other outputs are built.
+            # If an object lacks a required attribute, the splats inside its other attributes are irrelevant.
+            return failure.actual.provenance
         operands = [failure.actual]
-        is_result_refused = failure.expected_by is ExpectedBy.ATTRIBUTE  # In `ami = concat(…)`, the call itself works.
+        # If only the result has the wrong type, as in `ami = concat(…)`, the call's arguments aren't at fault.
+        is_result_refused = failure.expected_by is ExpectedBy.ATTRIBUTE
         if not is_result_refused and isinstance(failure.node, Call | Conditional):
-            # In `concat(x[*].id, "a")`, the splat isn't the operand at fault.
+            # Also search the other operands. `concat(x[*].id, "a")` uses a splat, although `"a"` is at fault.
             operands += filter(None, map(self.attribute.inference.value_of, children(failure.node)))
         return next((operand.provenance_within for operand in operands if operand.provenance_within), None)
 
     @property
     def operand_block(self) -> Declaration | None:
-        """The block that the operand takes as a whole, like a splat: `one(x).id`, `element(x, 0)`."""
+        """The block that the operand uses as a whole, such as `web` in `one(web).id` or `element(web, 0)`."""
         node = unwrap(self.position[0].source) if self.step else self.context.expression
         match node:
             case Call(name="one", arguments=(instances,)):
@@ -112,7 +114,7 @@ class FailureSite(Record):
 
     @property
     def iterator(self) -> str | None:
-        """The name of the iterator, or `each`, if the failing step comes right after it: `disk.name`."""
+        """`each` or the iterator of a `dynamic` block, if the failing step directly follows it, as in `each.name`."""
         if not self.is_at_first_step:
             return None
         iteration = binding_iteration(self.context)
@@ -132,7 +134,7 @@ class FailureSite(Record):
 
     @property
     def unfinished_name_end(self) -> RelOffset | None:
-        """The end of the missing name in its section, if an attribute starts with that name."""
+        """The end of the unknown name, relative to its section, if the name is a prefix of an existing attribute."""
         if not isinstance(self.step, AttributeStep):
             return None
         if any(name.startswith(self.step.name) for name in attribute_names(self.failure.actual)):
@@ -155,10 +157,10 @@ def failure_sites(attribute: AttributeContext) -> list[FailureSite]:
 
 
 def failures_at(context: NodeContext) -> tuple[Failure, ...]:
-    """Returns the failures of a node's own steps, and of its consumer because of it, also with the defaults."""
+    """Returns the failures in which a node or one of its steps is at fault, both for any caller and in the plan."""
     sites = [*failure_sites(context.attribute), *failure_sites(context.attribute.in_plan)]
     node = context.unwrapped.node
-    # An attribute can have hundreds of failures, and spans are quicker to compare than contexts.
+    # Filter by span first, which is faster than building contexts. An attribute can have hundreds of failures.
     nearby = [site for site in sites if _touches(site.failure.operand, node)]
     return tuple(site.failure for site in nearby if site.context.node is node)
 

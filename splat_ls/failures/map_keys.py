@@ -14,17 +14,21 @@ from splat_ls.text.record import Record
 
 
 class SkippedKey(Record):
-    """The parts of `var.sites.disk.size`: the map, the name after it, and the code of all steps after it."""
+    """A traversal that lacks the key of a map, such as `var.sites.disk.size` for `var.sites[key].disk.size`."""
 
     collection: Expression
+    """The map: `var.sites`."""
     name: str
+    """The attribute that's written where the key belongs: `disk`."""
     steps: str
+    """The code of all steps after the map: `.disk.size`."""
 
 
 def skipped_key(site: FailureSite) -> SkippedKey | None:
     """Returns where a failing traversal lacks a key.
 
-    A map's type allows any key, so `var.sites.name` is a site, and only its use as a string fails.
+    The step itself may not fail, since a map's type allows any key. `var.sites.name` is inferred as the site with the
+    key "name", and only fails when it's used as a string.
     """
     context = site.context
     node = context.node
@@ -38,8 +42,10 @@ def skipped_key(site: FailureSite) -> SkippedKey | None:
         if not all(step.name in attribute_names(member) for member in value.members or [value.each]):
             continue
         if is_one_object(value) and is_declared(context.module, value):
-            continue  # `object({ disk = object({ size = number }) })` isn't meant as a map.
-        # In `var.sites.name.nmae`, there's a site called "name".
+            # Skip a declared object, such as `object({ disk = object({ size = number }) })`. It isn't meant as a map.
+            continue
+        # A key is only missing if the remaining steps work on an element. They don't in `var.sites.name.nmae`, so
+        # "name" is treated as a real key.
         if apply_steps(value.each, node.steps[at:], context.scope).error is None:
             return SkippedKey(collection, step.name, steps=equivalent_steps(node, context.source_text, at))
     return None

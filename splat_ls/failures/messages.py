@@ -69,7 +69,7 @@ def describe(site: FailureSite) -> str:
 
 
 def _is_too_short(site: FailureSite) -> bool:
-    """Returns whether the `[count.index]` of `var.ranges[count.index]` only fails for the last instances."""
+    """Returns whether a list such as `var.ranges` in `var.ranges[count.index]` is too short for the last instances."""
     failure = site.failure
     if not failure.is_in_some_instances or failure.kind is not FailureKind.ELEMENT or site.splat:
         return False
@@ -151,13 +151,15 @@ def _describe_null(site: FailureSite) -> str:
     null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        value = null.value()  # It covers all instances and iterations, so it can have members and be null too.
+        # This value joins all instances and iterations, so it can have members in some and be null in others.
+        value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"
     if null.is_in_string:
         return "Can't insert null into a string"
     while isinstance(null.consumer, Conditional) and null.consumer.condition is not null.outer.node:
-        null = null.outer.parent  # `for_each = var.on ? [1] : null`
+        # Describe the consumer of the whole conditional, such as `for_each` in `for_each = var.on ? [1] : null`.
+        null = null.outer.parent
     requirement = _requirement(null)
     return f"{requirement.subject} {requirement.verb.negated} null"
 
@@ -183,7 +185,9 @@ def _describe_step(site: FailureSite) -> str:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
-    is_one_of_several = site.name and failure.is_in_some_instances  # `each.value.size` with `b = {}`
+    # If only some instances lack an attribute, name the attribute instead of saying "is empty". For example,
+    # `each.value.size` fails for one `{}` among other entries.
+    is_one_of_several = site.name and failure.is_in_some_instances
     if failure.actual.length == 0 and (subject or not site.name) and not is_one_of_several:
         return f"{subject or 'Each element'} is empty"
     if subject and failure.actual.is_map and isinstance(site.step, IndexStep) and not is_scalar(site.step.key):
@@ -197,7 +201,8 @@ def _describe_step(site: FailureSite) -> str:
 
     splat = site.splat
     if splat and splat.role is not Role.LIST:
-        return f"{as_code(splat.source_text)} has no {step}"  # `var.host[*].nmae` has no elements to speak of.
+        # Don't mention elements if the splat's source isn't a list, like the single object in `var.host[*].nmae`.
+        return f"{as_code(splat.source_text)} has no {step}"
     is_mixed = splat and any(member.names != failure.actual.names for member in splat.source_value.members)
     if is_mixed or not failure.is_uniform:
         return f"An element has no {step}"
@@ -205,7 +210,7 @@ def _describe_step(site: FailureSite) -> str:
 
 
 def _module_call(site: FailureSite) -> str | None:
-    """Returns the address of a module call if the failing step reads one of its instances, not one of its outputs."""
+    """Returns the address of a module call, if the failing step reads an output that the module doesn't have."""
     actual = site.failure.actual
     call = site.context.module.declaration(actual.origin)
     if (
@@ -252,11 +257,14 @@ def _describe_mismatch(site: FailureSite) -> str:
             return f"{as_code(context.one_line_of())} doesn't convert to {expected}"
         takes_any_elements = failure.expected.element == UNTYPED
         if takes_any_elements and is_same_collection(failure.expected, failure.actual.type):
-            return f"`{call.name}` takes elements of one type"  # `tolist(["a", {}])`
+            # The function accepts any element type, so the elements must conflict with each other: `tolist(["a", {}])`.
+            return f"`{call.name}` takes elements of one type"
         known = signature(call.name)
         if known and not known.parameters and not call.expand:
-            expected = plural_kind(failure.expected)  # Any number of arguments: "`merge` takes maps".
-    if failure.expected_by is ExpectedBy.ATTRIBUTE:  # Otherwise, the expected type may be that of a secret value.
+            # Use the plural for a variadic function: "`merge` takes maps".
+            expected = plural_kind(failure.expected)
+    # Only list names from the attribute's declared type. Any other expected type may derive from a secret value.
+    if failure.expected_by is ExpectedBy.ATTRIBUTE:
         if block := intended_block(context):
             name = as_code(context.placed.attribute.name)
             return f"{name} only takes this in a nested block, such as {as_code(block)}"
@@ -274,7 +282,7 @@ def _describe_whole_resource(context: NodeContext, resource_type: str) -> str:
 
 
 def describe_tfvars_misfit(site: FailureSite) -> str:
-    """Returns the sentence for an entry in tfvars that doesn't fit its type. It only has names from the type."""
+    """Returns the sentence for a tfvars entry that doesn't fit its type. It quotes the type, never the tfvars file."""
     failure = site.failure
     assert failure.expected
     entry = as_code(place_in_type(site.context))
@@ -290,7 +298,8 @@ def _describe_misfit(requirement: _Requirement, declared: Type, value: Value) ->
         path = as_code(difference.path)
         return f"{requirement.subject} needs {path} to be {difference.expected}, not {difference.actual}"
     if declared.element and is_same_collection(declared, value.type) and fit(value, declared) is Fit.POSSIBLE:
-        return f"{requirement} elements of one type"  # `map(any)`
+        # Each element fits by itself, but a type such as `map(any)` also requires a common type.
+        return f"{requirement} elements of one type"
     expected, actual = contrast(declared, value)
     return _describe_contrast(requirement, expected, actual)
 
@@ -318,7 +327,8 @@ def _describe_results(site: FailureSite) -> str:
     if actual != expected:
         return f"One result is {actual}, the other {expected}"
     for ordinal, result in zip(("first", "second"), results, strict=False):
-        if position := first_other_type(result.type.items or ()):  # `on ? ["a", {}] : []`
+        # The elements within one result may conflict with each other, as in `on ? ["a", {}] : []`.
+        if position := first_other_type(result.type.items or ()):
             return f"In the {ordinal} result, element `[{position}]` differs in type from the earlier ones"
     return "The results have different types"
 
@@ -343,7 +353,7 @@ _MUST_BE: Final = _Verb("must be", "can't be")
 
 
 class _Requirement(Record):
-    """The start of a sentence about the type that a node must have: `` `join` takes``."""
+    """The start of a sentence about the type that a node must have, such as "`join` takes"."""
 
     subject: str
     verb: _Verb

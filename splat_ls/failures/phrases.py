@@ -13,7 +13,7 @@ _MAX_CODE: Final = 40
 
 
 def as_code(text: str) -> str:
-    """Returns code for use in a sentence: on one line, and only its end if it's long."""
+    """Formats code for a sentence, on one line and in backticks. Long code is cut at the start."""
     text = one_line(text)
     if len(text) <= _MAX_CODE:
         return code_span(text)
@@ -42,6 +42,6 @@ def as_clause(sentence: str) -> str:
 
 
 def all_names(names: Sequence[str]) -> str:
-    """Lists names in a sentence. None is cut or left out, because the reader has to type them."""
+    """Lists names in a sentence. No name is cut or left out, because the user has to type them."""
     *others, last = map(code_span, names)
     return f"{', '.join(others)} and {last}" if others else last

@@ -3,7 +3,8 @@
 Findings end up in logs and pull requests. So no message or fix holds anything sensitive, nor a string or a key from a
 tfvars file. Code that puts a value into a message asks here first, and all fixes pass through `may_write`.
 
-The answer depends on the variables that an attribute reads. A mark on a value could get lost in a loop or function.
+Text from tfvars is detected by the variables that an attribute reads. Marking the values instead would be less safe,
+because a mark could get lost in a loop or function.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from splat_ls.value.shown import Detail, may_show
 from splat_ls.value.value import Value
 
 _OWN_NAMES: Final = frozenset({"key", "value", "index", "", ", "})
-"""What fixes write themselves: `each.key`, `disk.value`, `count.index`, and the separators of `join`."""
+"""The names and strings that any fix may add: `each.key`, `disk.value`, `count.index`, and separators for `join`."""
 
 
 def may_quote(value: Value, detail: Detail, attribute: AttributeContext) -> bool:
@@ -37,7 +38,10 @@ def may_quote_variable(plan: Module, variable: str) -> bool:
 
 
 def may_write(original: str, replacement: str, attribute: AttributeContext) -> bool:
-    """Returns whether a fix may be offered. The correction of a typo could come from a key in tfvars."""
+    """Returns whether a fix can be offered without revealing text from a tfvars file.
+
+    If the attribute reads such text, the fix may add no name or string. A typo's correction could be a key in tfvars.
+    """
     if not _reads_private_text(attribute):
         return True
     old = parse_expression(original)
@@ -48,7 +52,7 @@ def may_write(original: str, replacement: str, attribute: AttributeContext) -> b
 
 
 def place_in_type(entry: NodeContext) -> str:
-    """Names a node in a tfvars file without any of its text, by its place in the type: `var.hosts[*].port`."""
+    """Returns the path of a tfvars entry, using only names from the variable's type: `var.hosts[*].port`."""
     place = entry.attribute.child_variable
     type_ = entry.module.value(place).type
     for parent, child in pairwise((*entry.parents, entry.node)):
@@ -68,9 +72,10 @@ def _reads_private_text(attribute: AttributeContext) -> bool:
 
 
 def _is_private(module: Module, variables: Iterable[str]) -> bool:
-    """Returns whether one of some variables may hold private text. Any new source of such values belongs here."""
+    """Returns whether any of `variables` may hold text from tfvars. Add any new source of private text here."""
     if module.world is World.CALL:
-        return True  # The caller may pass on its own tfvars.
+        # Treat every argument of a call as private, because it may come from the caller's tfvars.
+        return True
     return any(module.declaration(tfvars_address(variable)) for variable in variables)
 
 

@@ -13,20 +13,20 @@ from splat_ls.text.record import Record
 
 
 class SharedCause(Record):
-    """Equal for all uses in a module. It refers to no tree, so it stays valid when other code is edited."""
+    """A key that's equal for all uses of a cause in a module. It holds no nodes, so it survives edits to other code."""
 
     address: str | None
-    """The declaration that it's in. Without one, its uses are all in its block."""
+    """The address of the declaration that contains the cause. If None, all uses are in the same block as the cause."""
     part: tuple[str | int, ...] = ()
     """Tells the causes in one declaration or block apart."""
     calls: tuple[str, ...] = ()
-    """The module calls that lead to the declaration. The cause then has a finding in that module, too."""
+    """For a cause in a child module, the names of the calls that lead to it. The child module reports the cause too."""
     has_repair: bool = False
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
     is_switch: bool = False
-    """Whether the use fails for a block or splat that the variables leave empty."""
+    """Whether the use fails because the variables leave a block without instances, or a splat empty."""
     is_here: bool = False
-    """Whether the finding is at the cause itself. It then stands for the uses in its file."""
+    """Whether the finding is at the cause itself. Grouping prefers that finding to the findings at the uses."""
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, SharedCause) and self._identity == other._identity
@@ -36,12 +36,12 @@ class SharedCause(Record):
 
     @property
     def _identity(self) -> Hashable:
-        """The other fields can differ between the uses of one cause."""
+        """The fields that are compared. The flags are left out, because they can differ between the uses of a cause."""
         return self.address, self.part, self.calls
 
 
 def cause_at(context: NodeContext, *, has_repair: bool = False) -> SharedCause:
-    """Returns the cause that's an expression."""
+    """Returns the `SharedCause` that identifies the expression `context`."""
     placed = context.placed
     node = context.node
     part: tuple[str | int, ...] = (*placed.nesting, placed.attribute.name, node.start, node.end)
@@ -49,9 +49,9 @@ def cause_at(context: NodeContext, *, has_repair: bool = False) -> SharedCause:
 
 
 def cause_in_variables(variables: Sequence[str], site: FailureSite) -> SharedCause | None:
-    """Returns the cause that's the values of some variables together, None if there are none.
+    """Returns the `SharedCause` for a failure that the values of `variables` cause. None without variables.
 
-    Each block that they switch off is a cause of its own, because repairing the uses of one leaves the others.
+    Each block that the variables switch off is a separate cause, because each block's uses are repaired separately.
     """
     if not variables:
         return None
@@ -59,16 +59,19 @@ def cause_in_variables(variables: Sequence[str], site: FailureSite) -> SharedCau
 
 
 def _empty_block(site: FailureSite) -> str | None:
-    """Returns the block that the failing value is made of: the `x` of `x[0].id`, `one(x).id` or `values(x)[*].id`."""
+    """Returns the address of the block that the failing value comes from: `web` in `web[0].id` or `one(web)`."""
     code = site.context.node
     if provenance := site.provenance:
         if provenance.calls:
-            # In `module.net.ids[0]`, the output stands for the block.
+            # For a splat in a child module, as behind `module.net.ids[0]`, use the address of its output or local
+            # instead.
             return ".".join([*provenance.calls, provenance.address or ""])
-        code = provenance.node  # `local.ids[0]`
+        # Search the splat or `for` that built the value. For `local.ids[0]`, that's in the definition of the local.
+        code = provenance.node
     for node in walk(code):
         if isinstance(node, Traversal):
-            length = min(address_length(site.context, node) or 1, len(node.steps))  # A local's name is one step.
+            # If the traversal doesn't start with a block's address, keep one step: `local.name` may be a block's alias.
+            length = min(address_length(site.context, node) or 1, len(node.steps))
             if block := whole_block(site.context, prefix(node, length)):
                 return block.address
     return None

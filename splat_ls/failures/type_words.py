@@ -27,11 +27,12 @@ def plural_kind(type_: Type) -> str:
 
 
 def _nouns(type_: Type) -> list[str]:
-    """People call a tuple a list, and an object with arbitrary keys a map."""
+    """Returns the everyday nouns for a type. A tuple is called a list, and an object with arbitrary keys a map."""
     if type_.kind is Kind.SET or (type_.kind is Kind.OBJECT and type_.element is None):
         return [str(type_.kind.value)]
     if type_.kinds == MAPS | {Kind.SET}:
-        return ["map", "set"]  # `for_each` takes no list.
+        # This is the type that `for_each` expects. Don't call the set a list, because `for_each` rejects lists.
+        return ["map", "set"]
     return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
 
 
@@ -46,7 +47,10 @@ def is_same_collection(first: Type, second: Type) -> bool:
 
 
 def contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a_kind) -> tuple[str, str]:
-    """Returns the expected and the actual type, just deep enough to show the difference."""
+    """Returns phrases for the expected and the actual type, such as `("a list of strings", "a list of lists")`.
+
+    Element types are only named as far as needed to show the difference.
+    """
     wanted = name_kind(expected)
     given = name_kind(actual.type)
     if not is_same_collection(expected, actual.type):
@@ -58,7 +62,8 @@ def contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a
         key, member = misfit
         inner_wanted, inner_given = contrast(expected.member(key), member, name_kind=plural_kind)
         if actual.is_map:
-            given = wanted  # An object converts to a map, so that isn't the difference.
+            # Use the same noun for both, because objects and maps convert to each other. Only their members differ.
+            given = wanted
         return f"{wanted} of {inner_wanted}", f"{given} of {inner_given}"
     return wanted, given
 
@@ -105,7 +110,7 @@ def innermost_difference(expected: Type, actual: Value) -> Difference | None:
 
 
 def _misfit(expected: Type, actual: Value) -> tuple[str | int, Value] | None:
-    """Returns the first member that doesn't fit its expected type, after its key."""
+    """Returns `(key or index, member)` for the first member that doesn't fit its expected type."""
     members = actual.members or (actual.each,)
     keys: Sequence[str | int] = actual.names or range(len(members))
     for key, member in zip(keys, members, strict=True):

@@ -1,4 +1,8 @@
-"""Selects the failures that the author doesn't expect."""
+"""Selects the failures that the author doesn't expect.
+
+Much code fails on purpose inside `try`, `can` or a conditional. Such a guard usually excuses a null, empty or missing
+value. It doesn't excuse a typo or a type error, unless the code is written to accept several types.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ def unexpected_failures(attribute: AttributeContext) -> list[FailureSite]:
 
 
 def is_repaired_by(site: FailureSite, changed: NodeContext, code: str) -> bool:
-    """Returns whether the failure goes away if a node of this or another attribute is replaced."""
+    """Returns whether the failure goes away if `code` replaces `changed`, which may be in another attribute."""
 
     def remaining_operands(attribute: AttributeContext) -> set[tuple[RelOffset, RelOffset]]:
         edited = AttributeContext(attribute.module, changed.placed).edited([TextEdit(changed.span(), code)])
@@ -47,14 +51,17 @@ def is_repaired_by(site: FailureSite, changed: NodeContext, code: str) -> bool:
             return offset
         return offset + len(code) - len(changed.text)
 
-    # All failures of an attribute ask about the same suspects.
+    # Cache the result, because each failure of the attribute is tested against the same replacements.
     key = is_repaired_by, changed.placed.attribute, changed.node.start, changed.node.end, code
     operand = site.failure.operand
     return (moved(operand.start), moved(operand.end)) not in site.attribute.cached(key, remaining_operands)
 
 
 def would_parse_strings(actual: Value, expected: Type) -> bool:
-    """Returns whether strings are used as numbers or bools. `max(x[*].name...)` type-checks, but isn't meant."""
+    """Returns whether the innermost elements are strings where numbers or bools are expected.
+
+    A fix such as `max(x[*].name...)` would pass the type check, because strings may convert, but is hardly intended.
+    """
     while expected.element:
         expected = expected.element
     while actual.is_sequence:
@@ -66,7 +73,9 @@ def is_intended(site: FailureSite) -> bool:
     """Returns whether the author expects a failure, and handles it with `try`, `can` or a condition."""
     failure = site.failure
     if failure.kind is FailureKind.COMPUTED:
-        return site.recurs_in(site.attribute.in_plan) is None  # `toset(x[*].id)` is known while `x` is off.
+        # Excuse a "known after apply" failure that the plan doesn't have. For example, `toset(web[*].id)` is known
+        # while `web` has no instances.
+        return site.recurs_in(site.attribute.in_plan) is None
     open_conditions = failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}
     if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
         return False
@@ -74,34 +83,40 @@ def is_intended(site: FailureSite) -> bool:
     if is_assertion(site) or _is_type_test(site):
         return True
     if not failure.is_uniform:
-        return True  # It works for other elements: `[for s in local.sites : try(s.alias, null)]`.
+        # The code works for other elements, so the guard has a purpose: `[for s in local.sites : try(s.alias, null)]`.
+        return True
     if GuardKind.CATCH in open_conditions:
-        return True  # It's a fallback that may never be needed: `b` in `try(a, b)`.
+        # The failure is in a fallback that may never be needed, such as `b` in `try(a, b)`.
+        return True
     if any(_probes_type(guard) for guard in failure.guard):
         return True  # The author tests the type first: `can(v.name) ? v.name : v`.
 
-    # An object literal may gain an optional key or a second form later. A declared type can't.
+    # Without a declared type, excuse a missing attribute or an alternative shape, unless it looks like a typo. The
+    # author may be allowing for later edits to an object literal.
     allows_other_form = failure.kind is FailureKind.ATTRIBUTE or _has_other_reading(site.context)
     if allows_other_form and not _has_declared_type(site):
         if site.name and not failure.actual.has_schema and is_other_short_word(failure.actual, site.name):
-            return True  # `try(local.user.uid, 0)` next to `gid`. A provider's attributes aren't optional like that.
+            # Short names are often similar by chance, so `try(local.user.uid, 0)` is no typo for `gid`. That doesn't
+            # apply to a provider's objects, whose attributes are fixed.
+            return True
         return not site.is_typo
 
-    # Guards are meant for null, empty and missing values. These two failures happen with any input.
+    # Guards are meant for null, empty and missing values. They don't excuse type errors, or the two cases below.
     if failure.kind.is_about_type:
         return False
     match failure:
         case Failure(kind=FailureKind.VALUE, node=Call(name="one")):
             return False  # `one` gets several elements.
         case Failure(kind=FailureKind.NULL, expected_by=ExpectedBy.ATTRIBUTE) if isinstance(site.context.node, Keyword):
-            return False  # `for_each = var.on ? [1] : null`
+            # The attribute rejects a literal `null` whenever that branch is taken: `for_each = var.on ? [1] : null`.
+            return False
     return True
 
 
 def _is_in_optional_block(site: FailureSite) -> bool:
-    """Returns whether a block only exists if a test passes, which may be about the value that fails in it.
+    """Returns whether a failure is in a conditional block whose condition may be there to guard the failing code.
 
-    With `for_each = each.value.kind == "disk" ? [1] : []`, `each.value.size` is only read for disks.
+    For example, a block with `for_each = each.value.kind == "disk" ? [1] : []` only reads `each.value.size` for disks.
     """
     iteration = binding_iteration(site.context)
     for guard in site.failure.guard:
@@ -110,7 +125,8 @@ def _is_in_optional_block(site: FailureSite) -> bool:
         if iteration and mentions(guard.condition, iteration.names[-1]):
             return True
         if is_assertion(site):
-            return True  # `count = ok ? 0 : 1` around `tobool("Set a name")`
+            # The block exists to raise an error. For example, it has `count = ok ? 0 : 1` and `tobool("Set a name")`.
+            return True
     return False
 
 
@@ -163,7 +179,8 @@ def _has_declared_type(site: FailureSite) -> bool:
         return True
     actual = site.failure.actual
     if actual.provenance:
-        return False  # `[for host in var.hosts : { name = host.name }]` builds its own objects.
+        # A loop builds new objects, even from a typed variable: `[for host in var.hosts : { name = host.name }]`.
+        return False
     return is_declared(site.attribute.module, actual)
 
 
