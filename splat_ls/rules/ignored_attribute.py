@@ -37,6 +37,8 @@ class IgnoredAttribute(Rule):
     Keys in a call's argument and in tfvars files are reported, unless their value is null. A local may be used
     elsewhere too, so its keys are only reported if they're one typo away from an attribute that isn't set.
 
+    In tfvars, a typo in the name of the variable itself isn't reported.
+
     `fix` changes nothing, even with `--unsafe`.
     """
 

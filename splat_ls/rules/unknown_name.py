@@ -29,9 +29,9 @@ class UnknownName(Rule):
         value = aws_ami.base[*].id          # data.aws_ami.base
         value = [for o in var.list : p.id]  # o
 
-    Tools such as Terragrunt add files before a plan. So all undeclared names are only reported in a folder that has a
-    `terraform` block and lacks at most four variables. In other folders, standard input and untitled documents, only
-    evident typos, forgotten prefixes and unknown words in the body of a loop are reported.
+    In a whole module, every undeclared name is reported. That's a folder that has a `terraform` block, and reads at
+    most four undeclared variables. Elsewhere, a tool such as Terragrunt may add files before a plan. So other folders,
+    standard input and untitled documents only get evident typos, forgotten prefixes and unknown words in a loop's body.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
     reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.
