@@ -48,8 +48,8 @@ else:
 
     class Record:
         def __init_subclass__(cls, **options: bool) -> None:
-            # Never freeze the dataclass, because frozen instances are much slower to create. An assignment to a frozen
-            # record is still caught by mypy, and by the tests that run with msgspec.
+            # Never freeze the dataclass, because frozen instances are much slower to create. `is_frozen` only decides
+            # whether to add a hash. Assignments to fields are still caught by mypy, and by the tests that use msgspec.
             is_frozen = options.pop("frozen", True)
             # Ignore `dict` and `weakref`: a class without slots already has a `__dict__` and allows weak references.
             options.pop("dict", None)

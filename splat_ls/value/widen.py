@@ -94,8 +94,8 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
         result = replace(result, is_closed=bool(named), has_schema=False, resource_type=None)
         element_type = result.each.type
         if Kind.SET in kinds:
-            # A set is sensitive if any member is sensitive. It's computed if any member is computed, because its length
-            # depends on the members' values.
+            # The result may be a set. A set is sensitive if any member is. A set is also computed if any member is,
+            # because that member may turn out to be a duplicate.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
     # Set `untyped` on the element type, because an empty collection may have no element type.
