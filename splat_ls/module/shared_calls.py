@@ -1,7 +1,9 @@
 """Shares results between module calls with equal arguments.
 
-Otherwise, ten modules that each call the next three times would be evaluated along 20,000 paths.
-A result is kept until a declaration that it refers to is edited.
+Without sharing, the work grows exponentially. In a chain of ten modules where each calls the next three times, the last
+module would be evaluated about 20,000 times.
+
+A result is kept until a declaration that it depends on is edited.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 A declaration can be invisible for two reasons:
 
-- A tool such as Terragrunt generates its file just before the plan. `is_whole` is true if that's unlikely.
+- A tool such as Terragrunt generates the declaration just before the plan. `is_whole` is false if that's likely.
 - The declaration is in code that doesn't parse. `may_hide` is true if that's possible.
 """
 
@@ -35,8 +35,8 @@ class Completeness:
     def is_whole(self) -> bool:
         """Whether the folder's files are assumed to be the whole module.
 
-        The folder must have a `terraform` block, because tools that generate declarations usually generate that block
-        too. In 79 public repositories, this heuristic reduced the false findings from 1,906 to 2.
+        A folder without a `terraform` block is assumed to be incomplete. A tool probably generates that block, and may
+        generate declarations too. In 79 public repositories, this heuristic reduced the false findings from 1,906 to 2.
         """
         if self._is_snippet or not any(block.type == "terraform" for block in self._blocks):
             return False

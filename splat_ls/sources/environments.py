@@ -22,7 +22,7 @@ MAX_ENVIRONMENTS: Final = 50
 """The most environments to check in one module. Each environment costs another check."""
 
 ENVIRONMENTS: Final = "(environments)"
-"""The dependency that's invalidated when an environment is added or removed, or the variables that they set change."""
+"""The dependency that's invalidated when an environment is added or removed, or `set_anywhere` changes."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
 """A file such as `backend.tfvars` that has one of these settings configures a backend, and isn't an environment."""

@@ -101,7 +101,7 @@ def tool_of(path: str, paths: Collection[str]) -> Tool:
 
 
 def declaring_files(paths: Iterable[str], tool: Tool = Tool.EITHER) -> tuple[str, ...]:
-    """Returns the files that a tool reads, in its order. Later ones override earlier ones."""
+    """Returns the files that an engine reads, in reading order. Later files override earlier ones."""
     found = set(filter(is_declaring, paths))
     tofu = {path for path in found if path.endswith(_TOFU)}
     if tool is Tool.TERRAFORM:

@@ -44,7 +44,7 @@ class _Object(dict[str, Any]):
 
 
 def json_blocks(text: str) -> list[Block] | ReadError:
-    """Returns the blocks of a configuration file that declare something."""
+    """Reads a configuration file, and returns the blocks that declare something."""
     content = _load(text)
     if isinstance(content, ReadError):
         return content

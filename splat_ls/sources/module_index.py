@@ -152,7 +152,7 @@ class ModuleIndex:
         return merged(written)
 
     def _merge_for(self, tool: Tool, written: list[Declaration]) -> Declaration | None:
-        """Returns a declaration as one tool sees it, None if it only sees overrides."""
+        """Returns a declaration as one engine sees it. None if that engine only finds it in override files."""
         paths = declaring_files(self.trees, tool)
         declaration = merged([declaration for declaration in written if declaration.path in paths])
         return None if declaration is None or is_override(declaration.path) else declaration
@@ -245,7 +245,7 @@ class _FileIndex:
 
     @cached_property
     def sets_any_variable(self) -> bool:
-        """Whether the file is an unreadable tfvars file, which has to be assumed to set any variable."""
+        """Whether the file is an unreadable tfvars file, which may set any variable."""
         return holds_values(self.tree) and is_unreadable(self.tree)
 
     def declarations(self, address: str) -> Iterator[Declaration]:

@@ -1,7 +1,4 @@
-"""Finds the arguments that override files replace. The engines never evaluate them.
-
-A declaration that `override.tofu` changes is treated as unknown in `.tf` files, because the engines disagree about it:
-Terraform doesn't read `override.tofu`.
+"""Finds the arguments that override files replace. The engines never evaluate a replaced argument.
 
 Source: Terraform's manual, "Override Files".
 """

@@ -38,7 +38,10 @@ class TemplateFile(Attribute):
 
     @cached_property
     def value(self) -> Expression | None:
-        """The parsed template, or None on a syntax error. Literal text is removed, because only failures matter."""
+        """The parsed template, or None on a syntax error.
+
+        Literal text can't fail, so it's removed. splat-ls only looks for a template's failures, and never renders it.
+        """
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:
             return template
