@@ -56,7 +56,7 @@ class CauseKind(Enum):
     EMPTY_FALLBACK = "`on ? x : []`, where only the `[]` says that the result is a list"
     SWAPPED_VARIABLES = "`for value, key in …`"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
-    PLACEHOLDER = "a `dynamic` block over `[1]`, whose content uses the 1 as an object"
+    DUMMY_ELEMENT = "a `dynamic` block over `[1]`, whose content uses the 1 as an object"
 
 
 class Cause(Record):
@@ -185,7 +185,7 @@ def _placeholder(context: NodeContext) -> Cause | None:
     match context.unwrapped.node:
         case Conditional(yes=Tuple(items=(Number() as item,))) | Conditional(no=Tuple(items=(Number() as item,))):
             message = f"The block iterates over `[{item.text}]`, so its `value` is a number and has no attributes"
-            return Cause(CauseKind.PLACEHOLDER, context, ANY_VALUE, message=message)
+            return Cause(CauseKind.DUMMY_ELEMENT, context, ANY_VALUE, message=message)
     return None
 
 
