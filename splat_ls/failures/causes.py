@@ -75,8 +75,8 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
-        # A null operand rules out `_one_object`. If `upper(rule.value.name)` fails for null, `rule.value` does have a
-        # `name`, so the block iterates over the right elements.
+        # Try `_one_object`, except when an operand is null. If `upper(rule.value.name)` fails for null, `rule.value`
+        # does have a `name`. So the `dynamic` block already iterates over the right elements.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected
@@ -96,8 +96,8 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
 def empty_fallback(fallback: NodeContext) -> Cause | None:
     """Suspects an empty fallback of the wrong kind, in a conditional whose other result has an unknown type.
 
-    For example, only the `[]` makes `fileexists(path) ? jsondecode(file(path)) : []` a list. If the result is used as a
-    map, the fallback should be `{}`.
+    For example, splat-ls infers a list for `fileexists(path) ? jsondecode(file(path)) : []` only because of the `[]`.
+    If the result is used as a map, the fallback should be `{}`.
     """
     if not isinstance(fallback.node, Tuple | Object) or not isinstance(fallback.consumer, Conditional):
         return None
@@ -126,7 +126,7 @@ def _swapped_variables(source: NodeContext) -> Cause | None:
     if not any(_takes_key_for_element(site, loop, loop.key_name) for site in failure_sites(source.attribute)):
         return None
     if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
-        # The loop also reads from its second variable, as in `name.port`, so the author knows that it's the element.
+        # The loop already uses the second variable as the element, as in `name.port`, so the order is intended.
         return None
     message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
     return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
@@ -190,7 +190,10 @@ def _placeholder(context: NodeContext) -> Cause | None:
 
 
 def _not_expanded(context: NodeContext) -> Cause | None:
-    """Suspects a forgotten `...` in a call that returns its last argument: `coalesce(ids)`, `concat([], lists)`."""
+    """Suspects a forgotten `...` in a call that does nothing without it.
+
+    For example, `coalesce(ids)` just returns `ids`, and `concat([], lists)` just returns `lists`.
+    """
     call = context.node
     if not isinstance(call, Call) or call.expand or not call.arguments:
         return None
@@ -231,14 +234,14 @@ def _nested_lists(context: NodeContext) -> Cause | None:
     """Suspects a list of lists that should be flat, such as nested `for` expressions or `[var.a_ids, var.b_ids]`."""
     match context.node:
         case For(body=Traversal()) if isinstance(context.consumer, Traversal):
-            # Skip a loop that's followed by steps, which probably belong in its body. For example,
-            # `[for host in var.hosts : host.nics][0].ip` means `host.nics[0].ip` for each host.
+            # Skip a loop that's followed by steps, which probably belong in the loop's body. For example, the author of
+            # `[for host in var.hosts : host.nics][0].ip` probably wants `host.nics[0].ip` for each host.
             return None
         case For(braces=False) if context.value().each.is_sequence:
             repair = f"flatten({context.text})"
         case Tuple(items=(Traversal() as item,)) if list_items(context):
             repair = context.placed.text_of(item)
-        # Some inner list has to be more than a literal. A table such as `[["a", 1], ["b", 2]]` is nested on purpose.
+        # Skip a table whose inner lists are all written out, such as `[["a", 1], ["b", 2]]`. It's nested on purpose.
         case Tuple() if any(not isinstance(item.node, Tuple) for item in list_items(context)):
             repair = f"flatten({context.text})"
         case _:

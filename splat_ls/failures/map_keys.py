@@ -1,4 +1,4 @@
-"""Recognizes code that reads an attribute of a map's elements from the map itself."""
+"""Recognizes a forgotten map key, as in `var.sites.name` for `var.sites[key].name`."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ class SkippedKey(Record):
 def skipped_key(site: FailureSite) -> SkippedKey | None:
     """Returns where a failing traversal lacks a key.
 
-    The step itself may not fail, since a map's type allows any key. `var.sites.name` is inferred as the site with the
-    key "name", and only fails when it's used as a string.
+    The failure can come later than the missing key, since a map's type allows any key. splat-ls infers `var.sites.name`
+    as the site with the key "name". The failure only appears where that site is used as a string.
     """
     context = site.context
     node = context.node

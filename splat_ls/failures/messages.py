@@ -151,7 +151,8 @@ def _describe_null(site: FailureSite) -> str:
     null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        # This value joins all instances and iterations, so it can have members in some and be null in others.
+        # `value` is the join of the operand's values in all instances and iterations. So `value` can have members even
+        # though the operand is null in the failing instance.
         value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"

@@ -1,10 +1,10 @@
 """The one place that decides what a finding may quote.
 
-Findings end up in logs and pull requests. So no message or fix holds anything sensitive, nor a string or a key from a
-tfvars file. Code that puts a value into a message asks here first, and all fixes pass through `may_write`.
+Findings end up in logs and pull requests. So messages and fixes must leave out sensitive values, and all strings and
+keys from tfvars files. Code that puts a value into a message asks here first, and all fixes pass through `may_write`.
 
-Text from tfvars is detected by the variables that an attribute reads. Marking the values instead would be less safe,
-because a mark could get lost in a loop or function.
+In a plan, all text in an attribute's values counts as private if the attribute reads a variable from tfvars. Marking
+only the values from tfvars would be less safe, because a mark could get lost in a loop or function.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _OWN_NAMES: Final = frozenset({"key", "value", "index", "", ", "})
 
 
 def may_quote(value: Value, detail: Detail, attribute: AttributeContext) -> bool:
-    """Returns whether a message may reveal a detail of a value that was computed in an attribute."""
+    """Returns whether a message may reveal a detail of `value`, which comes from evaluating `attribute`."""
     return may_show(value, detail) and (_has_no_text(value) or not _reads_private_text(attribute))
 
 
@@ -40,7 +40,8 @@ def may_quote_variable(plan: Module, variable: str) -> bool:
 def may_write(original: str, replacement: str, attribute: AttributeContext) -> bool:
     """Returns whether a fix can be offered without revealing text from a tfvars file.
 
-    If the attribute reads such text, the fix may add no name or string. A typo's correction could be a key in tfvars.
+    If the attribute reads such text, the fix must not add a name or a string, apart from `_OWN_NAMES`. For example,
+    correcting `var.sites.acem` to `var.sites.acme` could reveal a key from tfvars.
     """
     if not _reads_private_text(attribute):
         return True

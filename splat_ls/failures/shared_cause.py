@@ -63,8 +63,8 @@ def _empty_block(site: FailureSite) -> str | None:
     code = site.context.node
     if provenance := site.provenance:
         if provenance.calls:
-            # For a splat in a child module, as behind `module.net.ids[0]`, use the address of its output or local
-            # instead.
+            # The splat is in a child module, as when `module.net.ids[0]` fails. Instead of a block, return the output
+            # or local that contains the splat.
             return ".".join([*provenance.calls, provenance.address or ""])
         # Search the splat or `for` that built the value. For `local.ids[0]`, that's in the definition of the local.
         code = provenance.node

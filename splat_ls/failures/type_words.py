@@ -133,7 +133,7 @@ def first_other_type(types: Sequence[Type]) -> int | None:
 
 
 def unshared_attribute(first: Type, second: Type) -> str | None:
-    """Returns the path of an attribute that keeps two types from unifying, because only one of them has it."""
+    """For two types that don't unify, returns the path of an attribute that only one of them has."""
     if unify([first, second]) is not None:
         return None
     if first.attributes is not None and second.attributes is not None:

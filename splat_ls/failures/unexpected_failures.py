@@ -60,7 +60,8 @@ def is_repaired_by(site: FailureSite, changed: NodeContext, code: str) -> bool:
 def would_parse_strings(actual: Value, expected: Type) -> bool:
     """Returns whether the innermost elements are strings where numbers or bools are expected.
 
-    A fix such as `max(x[*].name...)` would pass the type check, because strings may convert, but is hardly intended.
+    A fix such as `max(x[*].name...)` would pass validation, because a string such as "1" converts to a number. But the
+    author hardly means to convert names.
     """
     while expected.element:
         expected = expected.element
@@ -91,13 +92,13 @@ def is_intended(site: FailureSite) -> bool:
     if any(_probes_type(guard) for guard in failure.guard):
         return True  # The author tests the type first: `can(v.name) ? v.name : v`.
 
-    # Without a declared type, excuse a missing attribute or an alternative shape, unless it looks like a typo. The
-    # author may be allowing for later edits to an object literal.
+    # An object literal has no declared type, so the author may be allowing for later changes to the literal. Excuse a
+    # missing attribute, or code that tries several shapes: `try(v.name, v)`. A typo is still reported.
     allows_other_form = failure.kind is FailureKind.ATTRIBUTE or _has_other_reading(site.context)
     if allows_other_form and not _has_declared_type(site):
         if site.name and not failure.actual.has_schema and is_other_short_word(failure.actual, site.name):
-            # Short names are often similar by chance, so `try(local.user.uid, 0)` is no typo for `gid`. That doesn't
-            # apply to a provider's objects, whose attributes are fixed.
+            # Short names are often similar by chance, so the `uid` in `try(local.user.uid, 0)` isn't treated as a typo
+            # for `gid`. A provider's objects (`has_schema`) get no such excuse, because their attributes are fixed.
             return True
         return not site.is_typo
 

@@ -1,1 +1,1 @@
-"""The lint engine: rules, findings, fix validation and suppression."""
+"""The core of the linter: running rules, findings, fix validation and suppression."""

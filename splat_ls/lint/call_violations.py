@@ -85,8 +85,10 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
         # Skip an argument that's wrong in itself, such as the nested list `[aws_subnet.a[*].id]`. It already has a
         # finding, and the child module's failures are probably a consequence.
         return []
-    # Only the first failure of each group is reported, so sort errors before warnings.
+    # Only the first failure of each group is reported, so the order matters. The first sort only breaks ties.
     by_address = sorted(failures, key=_address_if_unknown)
+    # The second sort puts errors before warnings. At an argument, only a splat or `for` that's wrong for any input is
+    # an error (see `at_argument`).
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
     for blamed in errors_first:
@@ -118,7 +120,7 @@ def _address_if_unknown(blamed: BlamedFailure) -> str:
     """Sort key: orders the "known after apply" failures by the address of their block.
 
     One argument can make both a `count` and a `for_each` unknown, but only the first failure is reported. The order
-    thus decides the rule code, which has to match the code in existing baselines.
+    thus decides between `count-unknown` and `for-each-unknown`. Keep the order, because users' baselines have the code.
     """
     failure = blamed.failure
     return failure.attribute.address if failure.site.failure.kind is FailureKind.COMPUTED else ""

@@ -78,7 +78,7 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
     context = violation.context
     match subject:
         case FailureSite() if code == "bracketed-splat":
-            # Brackets in a local or a `for_each` used to be reported by the failure at their use.
+            # Extra brackets in a local or a `for_each` used to get the rule code of the failure that they cause.
             yield "missing-splat" if subject.kind is SiteKind.MISSING_SPLAT else "type-mismatch"
             if subject.step and has_splat(context.node):
                 yield from _codes_of_use(context)

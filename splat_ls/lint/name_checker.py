@@ -4,8 +4,8 @@ They run apart from the other rules, once for each top-level block:
 
 - Their findings are the same for every caller and in every environment.
 - Their fixes aren't validated. `aws_subnet.privat[*].id` is corrected even if `private` turns out to be a map.
-- The server doesn't cache their findings. Any new declaration can change their advice, so each keystroke in the name of
-  a declaration would otherwise make the server evaluate every attribute that has an undeclared name.
+- The server doesn't cache their findings, because any new declaration can change which name they suggest. If they were
+  cached with the other findings, typing a declaration's name would reevaluate every attribute with an undeclared name.
 """
 
 from __future__ import annotations

@@ -90,7 +90,8 @@ def _findings(
                 if comments.hides(rule.code, [_short_span(violation.context).start]):
                     continue
             elif fixes:
-                # Add the corrected key to the path, so that a baseline entry for an unused key doesn't hide a new typo.
+                # Baselines identify a finding by `place`, which leaves out keys that the type lacks. Add the corrected
+                # key, so that a baseline entry for another unused key in the same object doesn't hide a new typo.
                 place += f".{fixes[0].replacement}"
             finding = Finding(
                 rule.code,

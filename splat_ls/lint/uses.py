@@ -35,8 +35,8 @@ def uses_in(
     def find(attribute: AttributeContext) -> list[Finding]:
         # Ignore the `Unchecked` result. It's reported when the attribute's file is checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
-        # Also check without environments, as callers see the module. Otherwise, adding an `example.tfvars` could remove
-        # an ignored use, and the findings that its comment hides in callers would reappear.
+        # Also check without environments, as callers see the module. An ignore comment only hides findings in callers
+        # while the code at the comment fails, and that code may work with an environment such as `example.tfvars`.
         if attribute.module.has_environments:
             as_called, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
             spans = {finding.span for finding in findings}

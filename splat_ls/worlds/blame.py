@@ -52,7 +52,7 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     needed = [name for name in arguments if name in read and not evidence.accepts(without(name))]
     values = {name: called.value(f"var.{name}") for name in needed}
     changed = [name for name in needed if not are_equal(values[name], child.in_plan.value(f"var.{name}"))]
-    # Ignore the origin of a value in a nested call, because it would name a variable of another module.
+    # For a failure in a nested call, ignore the value's origin, which would name a variable of another module.
     origin = None if in_child.attribute.calls else failure.site.failure.actual.origin
     origins = [name for name in read if origin == f"var.{name}"]
 
@@ -67,11 +67,11 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     yield from (name for name in changed if values[name].type.kind is Kind.BOOL)
     # 5. The variable that the failing value is a part of, even if the call omits it, such as a null `var.subnet`.
     yield from holding_the_value(origins)
-    # 6. An argument that the value is computed from, such as `size = 0` for `range(var.size)[0]`. Arguments that only
-    # repeat the default come second.
+    # 6. An argument that the value is derived from, such as `size = 0` for `range(var.size)[0]`. Changed arguments come
+    # before those that only repeat the default.
     yield from holding_the_value(changed)
     yield from holding_the_value(needed)
-    # 7. An omitted variable that the value is computed from, such as `size` with a default of 0.
+    # 7. An omitted variable that the value is derived from, such as `size` with a default of 0.
     yield from holding_the_value(sorted(read.difference(arguments)))
     # 8. Any changed argument. For example, `mode = "spare"` selects a branch that indexes an empty local.
     yield from changed
@@ -97,7 +97,7 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
     if child.value(argument.child_variable).type.kind is Kind.OBJECT:
         # An object's attributes can't be tested one by one, because the omitted ones get defaults, which may fail too.
         return None
-    # Test the value as the child module receives it, because the module may declare the variable sensitive.
+    # Ask `may_quote` about the value that the child module receives, because the child's variable may be sensitive.
     received = call.called_by(argument.module).value(argument.child_variable)
     if not may_quote(received, Detail.KEYS, argument):
         return None

@@ -23,7 +23,7 @@ class BlamedFailure(Record):
 
     failure: ChildFailure
     variable: str | None
-    """The name of the variable that's to blame. None if the module fails whatever it's given."""
+    """The name of the variable that's to blame. None if the module fails with any arguments."""
 
     @property
     def argument(self) -> str:
@@ -66,7 +66,10 @@ def argument_failures(argument: AttributeContext) -> list[BlamedFailure]:
 
 
 def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeContext) -> bool:
-    """Returns whether an argument holds a splat or `for` whose type the module refuses, whatever the variables are."""
+    """Returns whether an argument holds a splat or `for` whose type makes the child module fail.
+
+    The failure has to be certain for all values of the caller's variables.
+    """
     failure = blamed.failure
     if not failure.site.failure.kind.is_about_type or not argument.inference.value.provenance_within:
         return False
@@ -132,8 +135,8 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
     """Returns the arguments that pass the result of a splat or `for` to a variable without an exact type.
 
-    Such a result may have an unknown length, so a failure in a loop over its elements is never certain. For these
-    arguments, `Evidence.WRONG_TYPE` is enough.
+    Such a result may be empty, so a failure in a loop over its elements is uncertain. For these arguments, a type error
+    in such a loop is reported anyway (`Evidence.WRONG_TYPE`).
     """
     names = set()
     for placed in attributes_in(call):

@@ -21,7 +21,7 @@ def tfvars_values(module: Module, variables: Iterable[str]) -> Iterator[TfvarsVa
     for variable in variables:
         given = module.declaration(tfvars_address(variable))
         declared = module.declaration(variable)
-        # `given` has no arguments if it's uncertain whether the file sets the variable.
+        # If it's uncertain whether the file sets the variable, `given` has no value: `given.arguments` is empty.
         if given and declared and given.arguments:
             yield TfvarsValue.of(given.path, declared)
 
@@ -63,6 +63,6 @@ def _state(module: Module, variable: str) -> str | None:
         return "empty"
     if "…" in text:
         return None  # It's cut off, or partly unknown.
-    # Null and bools are shown without backticks. The test also matches 0 and 1: "Fails when `var.n` is 0".
+    # Null and bools are shown without backticks. So are 0 and 1, which equal False and True in Python.
     reads_as_word = value.data in (None, True, False)
     return text if reads_as_word else as_code(text)

@@ -66,7 +66,7 @@ def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
                 # `format` usually inserts single values: `format("CN=%s", x[*].id)`.
                 return True
             case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
-                # The key ends in the attribute's name, not in its plural: `{ subnet_id = x[*].id }`.
+                # The key ends in the name that the splat reads (`id`, not `ids`): `{ subnet_id = x[*].id }`.
                 return True
             case None if is_opaque(use) and not is_plural(use.placed.attribute.name):
                 # The argument has an unknown type, but a singular name: `password = x[*].result`.
@@ -77,7 +77,8 @@ def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
 def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether the step after the splat of a map may be meant as a key of the map.
 
-    For example, `merge(local.defaults, var.untyped)[*].port` works if a caller passes the key `port`.
+    `[*]` wraps a map in a list, so the next step reads from the map itself. For example,
+    `merge(local.defaults, var.untyped)[*].port` works if a caller passes a map with the key `port`.
     """
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
@@ -129,7 +130,7 @@ def _needs_all_instances(use: NodeContext) -> bool:
 
 
 def _takes_key_of_outer_loop(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix picks an instance by an outer loop's variable, where an inner loop's may be meant.
+    """Returns whether a fix picks an instance by an outer loop's variable, although the inner loop may be meant.
 
     For example, `x.id` becomes `x[zone].id` in `[for zone in … : [for child in … : x.id]]`.
     """

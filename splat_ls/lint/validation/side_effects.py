@@ -51,7 +51,8 @@ def has_side_effects(before: NodeContext, after: NodeContext) -> bool:
 def may_hide_missing_instance(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix for `x.id` would give a resource null or `[]` once a caller switches `x` off.
 
-    `x[0].id` would stop the plan instead. If `x` is off by default, `_passes_nothing_to_resource` decides.
+    For example, `one(x[*].id)` silently passes null, whereas `x[0].id` would stop the plan. If `x` is already off by
+    default, `_passes_nothing_to_resource` decides instead.
     """
     block = _switch_read_by(before)
     if block is None or is_on(before, block) or _is_nothing(after.in_plan):
@@ -65,7 +66,7 @@ def _contains_splat(context: NodeContext) -> bool:
 
 
 def _conflicts_with_fallback(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether `after` bypasses the fallback of a `try` or conditional, or differs from it in shape."""
+    """Returns whether `after` bypasses the fallback of a `try` or conditional, or lacks the fallback's shape."""
     fallbacks = _fallbacks(before)
     if isinstance(after.node, Call) and after.node.name == "one" and before.enclosing_try:
         # `one` returns null for an empty list instead of failing, so `try` would no longer use its fallbacks.
@@ -98,7 +99,7 @@ def _fallbacks(context: NodeContext) -> list[Value]:
 
 
 def _has_unchecked_reader(context: NodeContext) -> bool:
-    """Returns whether a value reaches code that relies on its shape, but that validation can't see."""
+    """Returns whether a value reaches code that may rely on the value's shape, and that validation can't check."""
     uses = list(final_uses(context))
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
     if is_member and any(use.is_for_each for use in uses):

@@ -28,7 +28,7 @@ class Trial(Record):
     after: NodeContext
     """The same expression with the fix."""
     masked: AttributeContext
-    """The attribute with `before` replaced by an unknown value. Even a perfect fix would leave its problems."""
+    """The attribute with `before` replaced by an unknown value. A problem that remains here isn't the fix's fault."""
 
 
 def try_fix(subject: NodeContext, fix: Fix) -> Trial | None:

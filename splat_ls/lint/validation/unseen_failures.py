@@ -13,9 +13,9 @@ from splat_ls.value.value import Tristate
 def refers_to_own_block(trial: Trial) -> bool:
     """Returns whether a fix reads the block that it's written in, which is a cycle.
 
-    Provisioners and module calls can name one of their own instances. So there, a fix may keep the instance that the
-    author has picked: `x[0].pubic_ip` becomes `x[0].public_ip`. It may not pick an instance or read all of them,
-    because `x[count.index]` and `x[*]` make the instances wait for each other.
+    Provisioners and `module` blocks are an exception: the engine lets them name an instance of their own block. There,
+    a fix may keep the instance that the author has picked, so `x[0].nmae` can become `x[0].name`. But a fix must not
+    add a key or a splat, because `x[count.index]` and `x[*]` make the instances wait for each other.
     """
     keys = set(self_reference_keys(trial.after))
     if not keys:
@@ -33,8 +33,8 @@ def refers_to_own_block(trial: Trial) -> bool:
 def passes_null_to_template(trial: Trial) -> bool:
     """Returns whether `one(…)` or `try(…, null)` gives null to a template that the plan renders.
 
-    Templates insert most of their variables, which fails for null. So with `role: ${role}` in the template,
-    `{ role = one(x[*].id) }` fails whenever `{ role = x[0].id }` did.
+    A template usually inserts its variables into text, and inserting null fails. Suppose that a template has `${role}`,
+    and `x` has no instances. Then `{ role = x[0].id }` fails, but so does the fix `{ role = one(x[*].id) }`.
     """
     after = trial.after
     if not isinstance(after.node, Call) or after.node.name not in ("one", "try"):
