@@ -26,7 +26,7 @@ def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix |
 
 
 def with_same_types(list_side: NodeContext, operator: str, tuple_side: NodeContext) -> Fix | None:
-    """Returns the fix that compares two lists or two lengths, None if the elements have different types too."""
+    """Returns the fix for comparing a list with a tuple. It adds `tolist` to the tuple, or tests the list's length."""
     if tuple_side.value().length == 0:
         # Compare the length with 0. `tolist([])` has no element type, so it doesn't equal an empty list of strings.
         return replace_node(list_side.parent, f"{_length(list_side)} {operator} 0")

@@ -133,13 +133,13 @@ def null_splat_fix(splat: Splat) -> Fix | None:
             # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
             return None
     # Replace only the source, and keep the legacy splat.
-    # In `var.disks.*.size[*]`, writing `[*]` for `.*` would apply the last step to each element.
+    # The last step of `var.disks.*.size[*]` applies to the whole list. After `[*]`, it would apply to each element.
     return proven(replace_node(splat.context, source, splat.site.source))
 
 
 def refuses_null(context: NodeContext) -> bool:
     """Returns whether a node is a function argument that must not be null."""
     if context.consuming_function in ("format", "formatlist"):
-        return True  # Their signatures allow null, but `%s` doesn't.
+        return True  # Their signatures allow null, but formatting null with `%s` fails.
     parameter = parameter_for(context)
     return parameter is not None and not parameter.takes_null

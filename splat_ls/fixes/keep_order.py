@@ -31,7 +31,7 @@ def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | 
         key, _ = key_and_element_names(context)
         return f"[for {key} in {keys.code} : {instances}[{key}]{steps}]"
     if reads_loop(context.node, loop):
-        return None  # The loop's variables would capture a name in the steps.
+        return None  # The new loop reuses the variables of `loop`, which would shadow a name that the node reads.
     key = keys.source.one_line_of(loop.key)
     condition = f" if {keys.source.one_line_of(loop.condition)}" if loop.condition else ""
     return f"[for {', '.join(loop.names)} in {keys.code} : {instances}[{key}]{steps}{condition}]"

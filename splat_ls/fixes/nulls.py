@@ -20,7 +20,7 @@ def template_uses(context: NodeContext) -> list[NodeContext]:
 def null_fails_at(context: NodeContext) -> bool:
     """Returns whether a node goes into a string, a template or a function that refuses null.
 
-    If the node is in a local, the local's readers are ignored, because they may only run if it isn't null.
+    If the node is in a local, the local's readers are ignored, because they may have guards against null.
     """
     if context.is_in_string or refuses_null(context):
         return True

@@ -74,7 +74,7 @@ def own_instance(splat: Splat) -> Fix | None:
 def is_in_same_string(context: NodeContext, code: str) -> bool:
     """Returns whether the string around a node already interpolates `code`.
 
-    A fix shouldn't repeat that code: in `"${zone} of ${var.zones}"`, `var.zones` isn't meant to be `zone`.
+    A fix shouldn't repeat that code, as by turning `"${zone} of ${var.zones}"` into `"${zone} of ${zone}"`.
     """
     if not context.is_in_string:
         return False

@@ -89,7 +89,8 @@ def _with_value(site: FailureSite) -> Fix | None:
             return guess(moved, "if it's misplaced") if step is node.steps[-1] else moved
     fix = replace_node(context, element + steps(0))
     if get_close_matches(site.name, ["value"]):
-        # Inserting `value` is only a guess if the name resembles it: `disk.slue.size` may mean `disk.value.size`.
+        # If the name resembles `value`, inserting `value` is only a guess.
+        # `disk.vaul.size` may mean `disk.value.size` rather than `disk.value.vaul.size`.
         return guess(fix, "if it's an attribute")
     return proven(fix)
 
@@ -100,7 +101,7 @@ def _without_value(site: FailureSite, loop: Iteration) -> Fix | None:
     steps = equivalent_steps(node, site.context.source_text, 1)
     fix = replace_node(site.context, loop.element_code + steps)
     if not steps and site.failure.actual.is_map:
-        # If `tag` is an object, a bare `tag.value` may also mean one of its attributes, so the fix is a guess.
+        # If `s` is an object, a bare `s.value` may be meant to read another attribute of `s`. So the fix is a guess.
         return guess(fix, "the whole element")
     return fix
 
@@ -197,7 +198,7 @@ def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     is_first = number_of(node.steps[at]) == 0
 
     if site.splat is None:
-        # Don't offer `one` for a set that a function returns, unless it's known to have one element.
+        # If a function returns the set, only offer `one` if the set is known to have one element.
         # The author of `toset(x[*].id)[0]` expects several elements.
         is_converted = isinstance(definition(context.module, collection), Call)
         only = replace_node(context, f"one({code}{for_all})")

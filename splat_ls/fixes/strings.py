@@ -17,7 +17,7 @@ def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
     template = parent.node
     if isinstance(template, Template) and not template.heredoc and parent.is_alone_in_brackets:
         # If the string is alone in brackets, as in `["${x[*].ip}/32"]`, make one string for each element.
-        # Joining the elements would give one broken address.
+        # Joining the elements would give one invalid string, such as "10.0.0.1, 10.0.0.2/32".
         if strings := _string_for_each_element(parent, template, {context.span(): code}):
             yield for_update(replace_node(parent.outer.parent, strings))
         return
@@ -64,7 +64,7 @@ def _string_for_each_element(context: NodeContext, template: Template, codes: Ma
 
 
 def _is_part_of_word(context: NodeContext) -> bool:
-    """Returns whether an interpolation is inside an address or a path: `"https://${…}"`, `"${…}:443"`."""
+    """Returns whether an interpolation is inside a URL, path or host name: `"https://${…}"`, `"${…}:443"`."""
     interpolation = context.outer.node
     before = context.source_text[interpolation.start - 1]
     after = context.source_text[interpolation.end]

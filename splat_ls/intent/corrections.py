@@ -48,7 +48,7 @@ def slips(undeclared: Undeclared) -> list[list[Correction]]:
     module = undeclared.attribute.module
     names = undeclared.reference.names[:3]
     # The module-wide searches are cached, because each keystroke repeats the check.
-    # A name that only a generated file declares can have hundreds of uses.
+    # One undeclared name can have hundreds of uses, for example if its declaration is generated later.
     prefixed, similar = module.cached((slips, names), partial(_near_addresses, names, module)) or ([], [])
     searches = [_iteration_names(undeclared), prefixed, [*_similar_roots(undeclared), *similar]]
     if undeclared.reference.loops and not _may_be_address(undeclared):

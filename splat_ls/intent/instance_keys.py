@@ -174,7 +174,7 @@ def own_repetition(context: NodeContext, repetition: Repetition) -> Expression |
 
 
 def is_nested_block(context: NodeContext, collection: Expression) -> bool:
-    """Returns whether a list is a nested block of a resource, like `root_block_device`. Most occur only once."""
+    """Returns whether a list is a nested block of a resource, like `root_block_device`. Most have one element."""
     if not isinstance(collection, Traversal):
         return False
     name = step_name(collection.steps[-1]) or ""

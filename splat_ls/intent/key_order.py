@@ -58,7 +58,10 @@ class KeyList(Record):
 
     @property
     def key_steps(self) -> str | None:
-        """The steps from an element to its key. None if the key is computed, or a filter skips elements."""
+        """The steps from an element to its key: `.name` for `{ for o in list : o.name => … }`.
+
+        None if the key takes more than steps, as `lower(o.name)` does, or if a filter skips elements.
+        """
         if self.loop is None:
             return ""
         assert self.loop.key

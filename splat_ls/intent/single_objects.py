@@ -27,7 +27,7 @@ def is_loop_over_object(context: NodeContext) -> bool:
     node = context.node
     if not isinstance(node, For):
         return False
-    # The loop must read an attribute of the object itself.
+    # The sign of the mistake is that the body reads an attribute of the whole object, such as the VPC's `id`.
     # Reading `.port` in a loop over `{ web = { port = 80 } }` is fine, because the members have that attribute.
     if not is_over_one_value(node, context.scope):
         return False
@@ -49,8 +49,9 @@ def is_assigned_block(context: NodeContext) -> bool:
 def intended_block(context: NodeContext) -> str | None:
     """Returns the name of the nested block in which a resource's top-level argument probably belongs.
 
-    That block has an argument of the same name, whose type fits the value. For example, the `trusted_key_groups` of a
-    CloudFront distribution are read-only objects. A list of IDs belongs in its `default_cache_behavior` block.
+    That block has an argument of the same name, whose type fits the value.
+    For example, a CloudFront distribution has `trusted_key_groups` at the top level and in `default_cache_behavior`.
+    The first holds read-only objects, so a list of IDs belongs in the second.
     """
     block, *nested = context.placed.blocks
     if nested or block.type != "resource" or len(block.labels) != 2:

@@ -80,7 +80,7 @@ def is_on(context: NodeContext, block: Declaration) -> bool:
 
 
 def guarding_variables(context: NodeContext) -> set[str]:
-    """Returns the addresses of the variables that can each keep a node from being evaluated.
+    """Returns the addresses of the variables that must be true, or must be false, for a node to be evaluated.
 
     For `x[0]` in `var.a && !var.b ? x[0] : null`, these are `var.a` and `var.b`.
     """

@@ -62,7 +62,7 @@ def _words(name: str) -> list[str]:
 
 
 def _is_related(written: str, known: str) -> bool:
-    """Returns whether two names only differ in a digit or a plural `s`, so that both may well exist."""
+    """Returns whether two names only differ in a digit or a plural `s`, which is often deliberate."""
     edit = difference(written, known)
     changed = written[edit.span.start : edit.span.end] + edit.text
     if changed.isdecimal():
@@ -103,7 +103,7 @@ def _differs_in_short_word(written: list[str], known: list[str]) -> bool:
 def _is_one_typo_away(written: str, name: str) -> bool:
     """Returns whether two names differ at most in one character or in a swap of two neighbors. Case is ignored."""
     if min(len(written), len(name)) < 2:
-        # Single letters are never typos, or `a` would be a typo for `b`.
+        # Skip names of one letter. Otherwise, `a` would count as a typo for `b`.
         return False
     written = written.lower()
     name = name.lower()

@@ -77,8 +77,9 @@ def _violation(reference: BlockReference) -> Violation | None:
     count = block.placed("count")
     if count is None or not is_switch(module, block):
         return None
-    # Skip a reference that several variables guard, as in `var.create && var.logs ? x[0] : null`. Assuming one
-    # variable's value can't prove that the reference is evaluated, and trying anyway makes each keystroke 50% slower.
+    # Skip a reference that several variables guard, as in `var.create && var.logs ? x[0] : null`.
+    # The loop below sets one variable at a time, so it can't prove that such a reference is evaluated.
+    # Trying anyway makes each keystroke 50% slower.
     if len(guarding_variables(reference.context)) > 1:
         return None
     for variable in sorted(module.variables_read(count)):

@@ -133,7 +133,7 @@ def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, m
     span = literal.span(item.key)
     rename = rename_key(literal, item, meant) if meant else None
     # Equal keys share a cause, so a list of objects with the same extra key gets one finding. Typos are reported one by
-    # one. The cause includes the declared names, to distinguish the object types within one variable.
+    # one. The cause includes the attribute names of `type_`, because one variable can have several object types.
     declared = type_.attributes or {}
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)

@@ -128,7 +128,7 @@ def _is_required(name: str, child: Module) -> bool:
 
 
 def _may_set_more(block: Block) -> bool:
-    """Returns whether a call or a variable may have arguments that aren't among its attributes.
+    """Returns whether a `module` or `variable` block may set arguments that `block.attributes` doesn't list.
 
     A nested block may be meant as an argument, like `tags { … }` in Terraform 0.11.
     A value that doesn't parse can swallow the arguments after it.
