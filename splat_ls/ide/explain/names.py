@@ -9,7 +9,7 @@ from splat_ls.ide.explain.local_sentence import definition_code, local_sentence
 from splat_ls.ide.explain.mistake import find_caveat
 from splat_ls.ide.explain.plans import ends_up_secret
 from splat_ls.ide.explain.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
-from splat_ls.ide.explain.shape import is_computed, shape_of, values_of
+from splat_ls.ide.explain.shape import is_more_than_literal, shape_of, values_of
 from splat_ls.ide.explain.wording import capitalized, each_element_of, key_noun, of_path, quoted_code
 from splat_ls.module.resolve import repetition_of
 from splat_ls.semantic.context import AttributeContext, NodeContext
@@ -42,7 +42,7 @@ def explain_attribute(attribute: AttributeContext) -> Explanation | None:
         return None
     root = attribute.root.unwrapped
     if block.type == "locals":
-        return Explanation(local_sentence(root), shape=shape_of(root)) if is_computed(root.node) else None
+        return Explanation(local_sentence(root), shape=shape_of(root)) if is_more_than_literal(root.node) else None
     if block.type == "dynamic" and placed.attribute.name == "for_each":
         return explain_dynamic_block(root)
     match repetition_of(placed):
@@ -116,7 +116,7 @@ def _explain_element(context: NodeContext, collection: NodeContext, path: str) -
 
 def _explain_local_reference(context: NodeContext, reference: Traversal) -> Explanation:
     definition = local_value(context)
-    if definition is None or not is_computed(definition.node):
+    if definition is None or not is_more_than_literal(definition.node):
         return Explanation(find_caveat(context) or "", shape=values_of(context))
     if len(reference.steps) > 1 or ends_up_secret(context):
         return Explanation(shape=shape_of(context))

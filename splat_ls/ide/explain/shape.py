@@ -93,11 +93,11 @@ def is_worth_evaluating(context: NodeContext) -> bool:
         return False
     if isinstance(node, Call) and has_trait(node.name, Trait.SERIALIZES):
         return False  # `jsonencode({ … })` would show its argument again, with escapes.
-    # Code that reads a loop variable is also worth evaluating, though `is_computed` misses it: `"${name}-${zone}"`.
-    return is_computed(node) or any(reads_loop(node, loop) for loop in context.enclosing_loops)
+    # `is_more_than_literal` ignores bare names, so also look for loop variables, as in `"${name}-${zone}"`.
+    return is_more_than_literal(node) or any(reads_loop(node, loop) for loop in context.enclosing_loops)
 
 
-def is_computed(node: Node) -> bool:
+def is_more_than_literal(node: Node) -> bool:
     """Returns whether a node is more than a literal."""
     return any(isinstance(part, Traversal | Call | For | TemplateFor | Conditional | Binary) for part in walk(node))
 
