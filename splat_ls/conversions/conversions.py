@@ -39,7 +39,7 @@ class Refusal(Record):
     repair: Fix | None = None
     """If the expression is a mistake, the fix that writes what the author probably meant."""
     is_only_comment: bool = False
-    """Whether the only obstacle is a comment that would be lost, and the conversion would need no remark."""
+    """Whether the conversion would surely keep the value, and is only refused because a comment would be lost."""
 
 
 def convert_to_for(context: NodeContext, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
@@ -192,7 +192,8 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     if context.placed.blocks[0].type == "run":
         return None
     # Give up if the source may be empty and other code depends on the element type, which `tolist([])` lacks.
-    # For example, `x[*].name == var.names` is true if both lists are empty, but would become false.
+    # For example, `x[*].name == var.names` is true for two empty lists of strings. With `tolist([for …])` on the left,
+    # it's false, because `==` also compares the element types.
     if not source.length and find_observer(context, TypeChange(only_if_empty=True)):
         return None
     return f"tolist({loop}){rest}"
@@ -201,7 +202,8 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
 def _stays_tuple(splat: Splat) -> bool:
     """Returns whether both a splat and its `for` are tuples.
 
-    A single value that may be null doesn't qualify: it's converted to `x == null ? [] : [x]`, which is a list.
+    A single value that may be null doesn't qualify. It's written as `x == null ? [] : [x]`, and the engine converts
+    those two branches to a list.
     """
     return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
 
@@ -241,7 +243,7 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
         case None:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
-            return False  # `try(x[*].a, [])` is empty either way.
+            return False  # For a null `x`, `try(x[*].a, [])` and `try([for …], [])` both give `[]`.
     return not source.is_collection or _may_be_untyped_null(source)
 
 
@@ -265,7 +267,7 @@ def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:
         if not isinstance(step, IndexStep):
             continue
         indexed = apply_steps(source.each, site.each_steps[:position], scope)
-        # In OpenTofu, indexing an object or tuple after a splat gives a different type if the source is empty.
+        # A quirk of OpenTofu: a splat that indexes objects or tuples has a different type if its source is empty.
         # For example, the results of `hosts[*].nics[*]["ip"]` differ in type if `nics` is empty for one host.
         if indexed.type.kind not in (Kind.LIST, Kind.MAP):
             return True

@@ -136,8 +136,8 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
         if change.depth > 0 and not has_only_scalars:
             yield result, change
     elif name == "one" and _may_be_splatted(result):
-        # For an empty list, `one` returns a null of the element type. That type decides whether a splat of the null
-        # fails.
+        # For an empty list, `one` returns a null of the element type. That type matters to a later splat: the engine
+        # refuses the splat of a null list, but turns an untyped null into `[]`.
         yield "`one`"
     elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
         yield f"`{name}`"
@@ -158,7 +158,8 @@ def _argument_values(context: NodeContext, call: Call) -> list[Value]:
 def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
     """Returns the values that a call unifies."""
     # An expanded argument holds several operands, which may differ in type: `concat([names, ports]...)`.
-    # The last value covers all of them, so it's listed twice to be compared with itself.
+    # `values[-1]` is the join of those operands. List it twice, because `_are_uniform` can accept a lone operand even
+    # if its type is unknown.
     return [*values, values[-1]] if call.expand else list(values)
 
 
@@ -193,7 +194,8 @@ def _conversion_effects(result: NodeContext, name: str, change: TypeChange) -> _
         if not result.value().length:
             yield result, TypeChange(only_if_empty=True)
     elif change.only_if_empty:
-        # The function is an observer, because it can fail to unify an untyped empty list with a list of collections.
+        # The function is an observer, because it unifies the inner lists. The engine can fail to do that if one of them
+        # is `tolist([])` and another holds collections.
         yield f"`{name}`"
     else:
         yield result, change
@@ -294,7 +296,7 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
 
 
 def _are_uniform(types: Sequence[Type]) -> bool:
-    """Returns whether unifying types converts nothing but tuples to lists and objects to maps."""
+    """Returns whether unifying `types` is harmless: at most, tuples become lists, and objects become maps."""
     typed = [type_ for type_ in types if type_.kind is not Kind.UNTYPED]
     # Without types, there's nothing to convert. This happens for the elements of two empty tuples.
     if not typed:

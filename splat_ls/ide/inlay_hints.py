@@ -1,4 +1,4 @@
-"""Shows the value of a computed local or argument after its last line: `= "shop-dev" | "shop-prod"`.
+"""Shows the value of a local or argument after its last line: `= "shop-dev" | "shop-prod"`. Literals get no hint.
 
 A hint stays on the screen, so it shows less than a hover: only short values, and only if all of them are known.
 """

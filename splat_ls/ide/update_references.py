@@ -54,7 +54,7 @@ class References(Record):
 
     @property
     def outcome(self) -> str | None:
-        """The message to show after an update that was resolved late, and so had no counts in its title."""
+        """The message to show after an action with `Action.unresolved`, whose title couldn't count the references."""
         if not self.fixed:
             return f"No reference to `{self.address}` can be updated automatically."
         if self.fixed == self.total:
@@ -112,7 +112,7 @@ def broken_references(module: Module, address: str, tests: Mapping[str, Tree]) -
 
 
 def has_invalid_for_each(module: Module, address: str) -> bool:
-    """Returns whether a block's `for_each` is still invalid, so that the keys for its references are unknown."""
+    """Returns whether a block's `for_each` is invalid. The keys are then unknown, so no reference can be updated."""
     for _, _, placed in _own_attributes(module, address):
         if repetition_of(placed) is not Repetition.FOR_EACH:
             continue
@@ -224,7 +224,7 @@ def _meant_list(context: NodeContext, block: Declaration) -> bool:
 
 
 def _expects_positions(loop: NodeContext, key: str, block: Declaration) -> bool:
-    """Returns whether `for key, o in block` was written for a list. `for name, o in x : name => …` wasn't."""
+    """Returns whether `for key, o in block` was written for a list, where `key` is a position."""
     if key in (*COUNTERS, "pos", "position"):
         return True
     uses = list(variable_uses(loop, key))

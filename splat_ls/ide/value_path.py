@@ -24,7 +24,7 @@ ValuePath: TypeAlias = tuple[str | int | Wildcard, ...]
 
 
 def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:
-    """Converts a path into the result of `steps` to a path into their source.
+    """Takes a path within the result of `steps`, and returns the path within the value that `steps` apply to.
 
     For example, the steps `.disks[0]` and the path `("size",)` give `("disks", 0, "size")`.
     """
@@ -44,7 +44,7 @@ def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:
 
 
 def in_element(path: ValuePath) -> ValuePath:
-    """Converts a path into a list to a path into its element. The result is empty if `path` starts with a name."""
+    """Takes a path within a list, and returns the path within an element. Empty if `path` starts with a name."""
     if not path or isinstance(path[0], str):
         return ()
     return path if path[0] is Wildcard.FLATTEN else path[1:]
@@ -58,5 +58,5 @@ def from_key(path: ValuePath) -> ValuePath:
 
 
 def in_entry(path: ValuePath) -> ValuePath:
-    """Converts a path into a map or object to a path into its member."""
+    """Takes a path within a map or object, and returns the path within a member."""
     return from_key(path)[1:]

@@ -21,7 +21,7 @@ class Splat(Record, dict=True):
 
     @cached_property
     def source_value(self) -> Value:
-        """The value left of the star. For a nested splat, the value covers every element of the outer splat."""
+        """The value left of the star. For a nested splat, that's the join over the outer splat's elements."""
         if not self.site.outer and (inferred := self.context.attribute.inference.value_of(self.star)):
             return inferred
         return self.site.source_value(self.context.scope)

@@ -10,7 +10,10 @@ from splat_ls.syntax.nodes import Interpolation, Literal, Template, literal_text
 
 
 def template_at(path: NodeContext) -> TemplateFile | None:
-    """Returns the template at a path. None if the path is computed, or if the file can't or mustn't be read."""
+    """Returns the template at a path.
+
+    Returns None if `_written_path` can't resolve the path, or if the file can't or mustn't be read.
+    """
     written = _written_path(path, seen=())
     return path.module.template(written) if written else None
 

@@ -97,7 +97,10 @@ def _flatten(list_: NodeContext) -> str:
 
 
 def _has_at_most_one(list_: NodeContext) -> bool:
-    """Returns whether a splat or `for` is over a block with at most one instance, or a splat is of a single value."""
+    """Returns whether a splat or `for` has at most one result.
+
+    That holds for a splat or `for` over a block with at most one instance, and for the splat of a single value.
+    """
     if isinstance(list_.node, For):
         return elements(list_, list_.node.source).is_switch
     splat = plain_splat(list_)

@@ -56,8 +56,10 @@ class _Loop(Record, dict=True):
     def own_noun(self) -> str | None:
         """The noun for an element, taken from the loop variable: "host" for `for host in x`.
 
-        If the variable isn't a noun, the result is "instance" for the instances of a block, and None otherwise. The
-        source's name alone isn't reliable: each element of `local.group_labels` may be a whole map of labels.
+        If the variable isn't a noun, the result is "instance" for the instances of a block, and None otherwise.
+
+        The noun is never taken from the source's name alone. For example, `local.group_labels` suggests "label", but
+        each element may be a whole map of labels.
         """
         name = self.node.value_name
         singular = element_noun(self.node.source, self.context.scope.bound)
@@ -286,7 +288,7 @@ def _each_owner(outer: _Loop) -> str:
 
 
 def _filter(loops: Sequence[_Loop]) -> str:
-    """Returns the end of a sentence about nested loops, which says that some elements are left out."""
+    """Returns the clause that says which elements the loops leave out, or "" if they keep all elements."""
     conditions = [loop.node.condition for loop in loops if loop.node.condition]
     if _has_empty_branch(loops) or len(conditions) > 1:
         return _FILTERED
@@ -323,7 +325,7 @@ def _nested_loops(context: NodeContext, through: str | None = None) -> list[_Loo
 
 
 def _body_code(loop: _Loop) -> str | None:
-    """Returns a body that's short enough to quote. An object isn't quoted, since the type lists its attributes."""
+    """Returns a body that's short enough to quote. None for an object, whose attributes the hover's type lists."""
     if isinstance(loop.body.node, Object):
         return None
     # Allow longer code if the body's type is unknown, because the only alternative is to call it "a value".

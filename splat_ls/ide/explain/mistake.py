@@ -80,7 +80,7 @@ def find_for_each_mistake(for_each: NodeContext) -> Mistake | None:
 def find_caveat(context: NodeContext) -> str | None:
     """Returns a sentence about the inputs that make a splat or `x[0]` fail, like "Fails when `var.disks` is null"."""
     for splat in splats(first_environment(context)):
-        # Test the splat instead of looking for a finding, because only the first use of a null variable has a finding.
+        # The rule `nullable-list-splat` uses the same test, so the hover agrees with its findings.
         if may_splat_null(splat):
             return f"Fails when {as_code(splat.source_text)} is null"
     if reference := block_reference(context):
@@ -130,8 +130,8 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
             return from_finding(subject, finding, fails=_makes_fail(site, context))
-        # If an attribute is missing from the provider schema but only gets a hint, report no mistake. Another version
-        # of the provider may have the attribute.
+        # Report no mistake if the provider table lacks an attribute, and the finding about that is only a hint.
+        # Another version of the provider may have the attribute.
         if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
             return None
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
@@ -161,7 +161,8 @@ def _findings(context: NodeContext) -> Sequence[Finding]:
 def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
     """Returns `finding` with the fix for its shared cause.
 
-    That needs another check of the attribute, because such a fix is only validated for the use that's shown.
+    `_findings` leaves that fix out, because validating it for every use would be slow. So the attribute is checked
+    again, for this use alone.
     """
     if finding.cause is None or not finding.cause.has_repair:
         return finding

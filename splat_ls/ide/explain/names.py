@@ -34,7 +34,8 @@ def explain_expression(context: NodeContext) -> Explanation | None:
 def explain_attribute(attribute: AttributeContext) -> Explanation | None:
     """Explains the name left of an `=`.
 
-    `count`, `for_each` and computed locals are described in words. Other arguments only get their values.
+    `count`, `for_each` and locals are described in words. Other arguments only get their values. A local whose value is
+    a literal gets no explanation.
     """
     placed = attribute.placed
     block = placed.blocks[-1]

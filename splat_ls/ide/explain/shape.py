@@ -39,7 +39,10 @@ from splat_ls.value.value import Value
 
 
 class Shape(Record):
-    """The type and the values that an explanation shows. The values may have unknown parts."""
+    """The type and the values that an explanation shows. The values may have unknown parts.
+
+    This class has nothing to do with the "wrong shapes" that rules report.
+    """
 
     type: Outline | None = None
     value: Outline | None = None
@@ -65,7 +68,8 @@ def shape_of(context: NodeContext) -> Shape:
     may_say_more = not common_value(context).is_wholly_known or plans.picks_one_element
     if may_say_more and (planned := planned_values(plans.without_placeholders())):
         shape = Shape(type=type_, planned=planned)
-    # Only take the type from a plan if all environments have the same values. Otherwise, their types may differ, too.
+    # Only take the type from a plan if all environments have the same values.
+    # `written_type` only reads the first environment, and different values may have different types.
     is_alike = shape.planned is None or len(shape.planned.listings) == 1
     if is_alike and (written := written_type(context)):
         return replace(shape, type=written, is_type_by_default=True)
@@ -123,7 +127,7 @@ def written_type(context: NodeContext) -> Outline | None:
         return None
     context = first_environment(context)
     written = context.in_plan
-    # If the type lists attribute names, they could come from tfvars, so only use the defaults.
+    # A `Group` lists attribute names, which could reveal keys from tfvars. In that case, only use the defaults.
     if isinstance(type_of(written), Group):
         written = without_tfvars(context)
     return None if is_untyped(written.value()) else type_of(written)
@@ -215,7 +219,7 @@ def is_untyped(value: Value) -> bool:
 
 
 def _builds_map(context: NodeContext) -> bool:
-    """Returns whether a node computes its keys. Its result is an object to the engine, but a map to people."""
+    """Returns whether a node builds its keys from data. The result is an object to the engine, but a map to people."""
     match context.node:
         case For(braces=True) | Call(name="zipmap"):
             return True

@@ -111,7 +111,7 @@ def value_noun(context: NodeContext) -> str:
 
 
 def of_path(path: str) -> str:
-    """Returns a phrase like "the `id` of" or "`nics[0].ip` of" for the steps in `path`. The caller adds the owner."""
+    """Returns the start of a phrase for the steps in `path`, such as "the `id` of" or "`nics[0].ip` of"."""
     article = "the " if _ONE_NAME.fullmatch(path) else ""
     return f"{article}{path_code(path)} of"
 
