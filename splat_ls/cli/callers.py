@@ -29,9 +29,10 @@ def files_of_callers(linter: Linter, files: Iterable[str], options: FileOptions)
 
 
 def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str], options: FileOptions) -> None:
-    """Applies `--var-file` to the root modules: a module that `paths` names, or that no other checked module calls.
+    """Applies `--var-file` to the root modules.
 
-    As in a plan, called modules don't get the values. They may have an unrelated variable with the same name.
+    A module is a root module if `paths` names it, or if no other checked module calls it.
+    As in a plan, the other modules don't get the values. They may have an unrelated variable with the same name.
     """
     settings = linter.workspace.all_settings
     if options.var_files:

@@ -94,9 +94,10 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # Record the unchecked tfvars files next to the targets of links, so that the summary mentions them. A folder that
-    # only holds such targets isn't checked as a module. For example, if each module links to `envs/variables.tf`, then
-    # `envs/prod.tfvars` is only checked if a module links to it too.
+    # `links.files` omits a folder if all of its code files are the targets of links, because that's not a real module.
+    # Record the unchecked tfvars files of such a folder, so that the summary mentions them.
+    # For example, `envs` only holds `variables.tf` and `prod.tfvars`, and each module links to `envs/variables.tf`.
+    # Then `envs/prod.tfvars` is only checked if a module links to that file too.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):

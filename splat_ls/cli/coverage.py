@@ -22,10 +22,10 @@ class Coverage:
         self.without_module: set[str] = set()
         """The tfvars files in the checked folders that belong to no module.
 
-        `extend` doesn't merge this set, because only the main process fills it.
+        `extend` needn't merge this set, because it's only filled in the `Coverage` of the whole run.
         """
         self._too_large: set[str] = set()  # The folders of the called modules with too many nested calls.
-        self._uninstalled: set[str] = set()  # The sources of the called modules that aren't installed.
+        self._uninstalled: set[str] = set()  # The `source` of each called module that isn't installed.
 
     def add(self, module: Module) -> None:
         environments = module.sources.environments.checked_files

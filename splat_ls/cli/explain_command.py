@@ -181,7 +181,7 @@ def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
 
 
 def _failure(context: NodeContext) -> str:
-    """Returns why an expression has no value. The text doesn't claim that a plan fails: that's left to findings."""
+    """Returns why an expression has no value. The text doesn't claim that a plan fails: only findings do."""
     site = max(failures_in(context), key=lambda site: site.failure.is_certain, default=None)
     if site is None:
         return "No value"
@@ -192,8 +192,8 @@ def _failure(context: NodeContext) -> str:
 def _undeclared(snippet: Snippet, findings: Sequence[Finding]) -> Iterator[str]:
     """Yields a warning for each name that the module doesn't declare, unless a finding reports the name.
 
-    The rule `unknown-name` skips names that a generated file may declare.
-    They still get a warning here, to explain why the expression has no value.
+    The rule `unknown-name` stays silent if a file that's generated later may declare the name.
+    Such a name still gets a warning here, to explain why the expression has no value.
     """
     about_names = [finding for finding in findings if finding.category is Category.NAMES]
     reported = {use.span.start for finding in about_names for use in (finding, *finding.other_uses)}

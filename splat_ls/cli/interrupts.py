@@ -22,7 +22,8 @@ class Interrupted(BaseException):
         if os.name == "posix":
             signal.signal(self.signal_number, signal.SIG_DFL)
             signal.raise_signal(self.signal_number)
-        # This is only reached on Windows, or as the first process of a container, which the signal doesn't end.
+        # This is only reached on Windows, or if splat-ls is process 1 of a container.
+        # Linux drops these signals for process 1 if it has no handler.
         os._exit(128 + self.signal_number)
 
 

@@ -40,7 +40,7 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
 
 
 def _paths_to_fix(reports: Sequence[Report], paths: Sequence[str]) -> list[str]:
-    """Returns the files with fixable findings. If a folder in `paths` contains a file, the folder is returned instead.
+    """Returns the files with fixable findings. A file in one of the folders in `paths` is replaced by that folder.
 
     Repeating `paths` isn't enough, because `check` expands tfvars files to their module, and `fix` doesn't. For
     example, if `envs` only holds tfvars, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.

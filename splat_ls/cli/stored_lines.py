@@ -48,7 +48,8 @@ class StoredLines:
         yield from self._whole.get(tuple(sorted(tokens)), ())
         counts = Counter(tokens)
         for text, (*complete, last) in self._cut.items():
-            # A truncated text matches if `line` contains all of its tokens, because a rewritten line would be cut at
-            # another point. The last token may be cut in half, so it only has to be a prefix.
+            # A truncated `text` matches if all tokens of `text` are in `line`.
+            # Truncating `line` and comparing the two wouldn't work, because a rewritten line is cut at another token.
+            # `last` may be cut in half, so it only has to be a prefix of a token.
             if any(token.startswith(last) for token in counts) and Counter(complete) <= counts:
                 yield text

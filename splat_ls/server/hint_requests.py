@@ -98,7 +98,7 @@ class InlayHints:
         self._refresh_if_stale()
 
     def _refresh_if_stale(self) -> None:
-        """Asks the editor to request its hints again, if the setting or another file has changed."""
+        """Asks the editor to request its hints again, if the `_fingerprint` of an open file has changed."""
         old = self._fingerprints
         self._fingerprints = {file: self._fingerprint(file) for file in old if file.is_open}
         if any(fingerprint != old[file] for file, fingerprint in self._fingerprints.items()):
@@ -118,7 +118,8 @@ class InlayHints:
     def _fingerprint(self, file: File) -> object:
         """Returns a value that changes when a file's hints need a refresh.
 
-        The file's text isn't included, because editors request new hints after each edit anyway.
+        The value covers the setting `inlayHints.enable`, and the other files that the file's module reads.
+        The file's own text isn't included, because editors request new hints after each edit anyway.
         """
         if not self._workspace.settings(file.path).shows_inlay_hints:
             return None

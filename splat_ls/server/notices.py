@@ -60,10 +60,10 @@ class Notices:
             self._queue.append(f"{place}: {error.reason}.")
 
     def add_unchecked(self, path: str, document: Document, attribute: Unchecked) -> None:
-        """Logs an unchecked attribute, and queues a warning unless it was partly checked.
+        """Logs an unchecked attribute, and also queues a warning if no part of the attribute was checked.
 
         That happens once for each file and reason.
-        The line isn't part of the key, because it changes as the user types.
+        Another line number doesn't make a warning new, because lines move as the user types.
         """
         if not self._is_new((path, attribute.reason)):
             return

@@ -17,19 +17,22 @@ Without a limit, a stray `.tf` file in the home folder would start a search of e
 _FIXTURES: Final = (TEST_FOLDER, "fixtures", "testdata")
 """Folders that aren't searched, because their values may be wrong on purpose.
 
-`test` isn't listed, because `envs/test` is a real environment.
+`TEST_FOLDER` is `tests`. A folder called `test` is searched, because `envs/test` is a real environment.
 """
 
 
 def environment_files(module: str) -> list[str]:
-    """Returns the tfvars files in and below a module's folder that a plan doesn't load by itself."""
+    """Returns the tfvars files in and below a module's folder, except those that the engine loads automatically."""
     files, subfolders = _listing(module)
     beside = [path for path in files if is_tfvars(path) and not sets_variables(path)]
     return beside + [path for subfolder in subfolders for path in _tfvars_below(subfolder, depth=1)]
 
 
 def module_above(tfvars: str) -> str | None:
-    """Returns the nearest module folder at or above a tfvars file. Only that module can use it as an environment."""
+    """Returns the nearest module folder at or above a tfvars file.
+
+    Only that module can have the file as an environment.
+    """
     folder = os.path.dirname(tfvars)
     for _ in range(_MAX_DEPTH + 1):
         files, _ = _listing(folder)

@@ -72,7 +72,7 @@ class Manifests:
         self._installations.clear()
 
     def is_damaged(self, folder: str) -> bool:
-        """Returns whether a manifest that may list a folder's modules can't be read."""
+        """Returns whether an unreadable manifest was found for `folder`, or for a folder above it."""
         self.installation(folder)
         return any(PurePath(folder).is_relative_to(root) for root in self._damaged)
 
@@ -120,10 +120,14 @@ def _is_in_data_folder(path: str) -> bool:
 
 
 def _is_data_folder(folder: str) -> bool:
-    """Returns whether `init` has installed modules in `folder`, which `TF_DATA_DIR` can give any name."""
+    """Returns whether `init` has installed modules in `folder`.
+
+    Such a folder is normally called `.terraform`, but the environment variable `TF_DATA_DIR` can set another name.
+    """
     manifest = os.sep.join([folder, "modules", _MANIFEST])
     if not os.path.isfile(manifest):
-        # A matching name isn't enough. With `TF_DATA_DIR=prod`, an unrelated `prod/modules` may hold the user's code.
+        # Require a manifest even if the folder's name matches `TF_DATA_DIR`.
+        # With `TF_DATA_DIR=prod`, an unrelated `prod/modules` may hold the user's code.
         return False
     if os.path.basename(folder) == os.path.basename(os.path.normpath(_data_folder())):
         return True

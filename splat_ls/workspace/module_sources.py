@@ -19,9 +19,9 @@ _S3_BUCKET_HOST: Final = re.compile(r"^([^./]+)\.((?:s3\.)?[^./]+\.amazonaws\.co
 
 
 def is_same_source(written: str, recorded: str) -> bool:
-    """Returns whether two addresses name the same folder of the same package.
+    """Returns whether two `source` strings name the same folder of the same package.
 
-    Comparing the strings isn't enough, because `init` expands shorthands before it records an address.
+    Comparing the strings isn't enough, because `init` expands shorthands before it records a `source`.
     """
     return _normalized(written) == _normalized(recorded)
 

@@ -95,7 +95,7 @@ def _notification(level: str, problem: Problem, folder: str) -> dict[str, Any]:
 
 
 def _message(text: str) -> dict[str, str]:
-    """Returns a SARIF message, escaped so that viewers don't read `{0}` as a placeholder or `[text](url)` as a link."""
+    """Returns a SARIF message, escaped so that viewers don't fill in `{0}`, or turn `[text](url)` into a link."""
     # Only escape brackets if they could form a link, because a viewer might show the backslashes in every `[*]`.
     if "](" in text:
         text = re.sub(r"[\[\]\\]", r"\\\g<0>", text)
@@ -125,7 +125,8 @@ def _region(region: Region) -> dict[str, int]:
 def _uri(path: str, folder: str) -> str:
     """Returns a file's URI, relative to `folder` if possible.
 
-    A symbolic link is replaced by its target if the target is in `folder`, because GitHub can't show results in links.
+    A symbolic link is replaced by its target if the target is in `folder`.
+    GitHub can't show a finding in a file that's a symbolic link.
     """
     target = Path(os.path.realpath(path))
     real_folder = os.path.realpath(folder)
