@@ -86,7 +86,7 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
         detectors.append(_loop_over_lists)
     detectors.append(_optional_instance)
     if site.name:
-        detectors.append(_placeholder)
+        detectors.append(_dummy_element)
     for detect in detectors:
         for suspect in filter(None, map(detect, parts)):
             if is_repaired_by(site, suspect.context, suspect.repair):
@@ -175,7 +175,7 @@ def _one_object(context: NodeContext) -> Cause | None:
     return Cause(CauseKind.ONE_OBJECT, context, repair, message=message)
 
 
-def _placeholder(context: NodeContext) -> Cause | None:
+def _dummy_element(context: NodeContext) -> Cause | None:
     """Suspects a `dynamic` block that iterates over a dummy number, but uses the element as an object.
 
     For example, the block has `for_each = var.disk == null ? [] : [1]`, and reads `disk.value.size`.
