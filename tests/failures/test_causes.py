@@ -117,19 +117,8 @@ def test_cause_in_an_installed_module(tmp_path):
 
 
 def test_identical_readers():
-    assert (
-        len(
-            findings_of(
-                {
-                    "main.tf": MODULE
-                    + PAIRS
-                    + MEMBERS
-                    + MEMBERS.replace('"member"', '"twin"').replace('"teams"', '"twins"')
-                }
-            )
-        )
-        == 1
-    )
+    twin = MEMBERS.replace('"member"', '"twin"').replace('"teams"', '"twins"')
+    assert len(findings_of({"main.tf": MODULE + PAIRS + MEMBERS + twin})) == 1
 
 
 def test_a_variable_named_key_is_the_key():
