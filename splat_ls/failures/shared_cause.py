@@ -18,7 +18,7 @@ class SharedCause(Record):
     address: str | None
     """The address of the declaration that contains the cause. If None, all uses are in the same block as the cause."""
     part: tuple[str | int, ...] = ()
-    """Tells the causes in one declaration or block apart."""
+    """Tells several causes with the same `address` apart, such as two mistakes in one local."""
     calls: tuple[str, ...] = ()
     """For a cause in a child module, the names of the calls that lead to it. The child module reports the cause too."""
     has_repair: bool = False

@@ -23,7 +23,10 @@ class Message(Record):
     defaults: tuple[str, ...] = ()
     """The variables whose defaults cause the failure. They're only named if `files` and `condition` are empty."""
     needs_arguments: bool = False
-    """Whether the failure depends on the arguments passed to a child module, rather than on a variable."""
+    """Whether the code only fails in a plan, although no variable is responsible.
+
+    The failing value then comes from a child module's output, so the message names "the arguments of the module".
+    """
 
     def __str__(self) -> str:
         source = self._source

@@ -16,14 +16,14 @@ from splat_ls.value.value import Provenance, Value
 T = TypeVar("T")
 
 _MAX_KEPT: Final = 20_000
-"""If the cache holds more results and values than this, the next version of the module starts with an empty cache.
+"""If the cache holds more results and values than this, the next edit of the module empties the cache.
 
 Without a limit, the cache would grow with every keystroke in a call's argument.
 """
 
 
 class SharedCalls:
-    """The results in one version of a module, for all of its callers."""
+    """Caches the results of evaluating a child module with given arguments. All callers of the child share them."""
 
     def __init__(self) -> None:
         self._results: dict[Hashable, dict[Hashable, object]] = {}  # By attribute, then by key.
@@ -33,7 +33,8 @@ class SharedCalls:
     def result(self, key: Hashable, compute: Callable[[], T], attribute: Hashable) -> T:
         """Returns the result for `key`, computing it if needed.
 
-        `attribute` is the `attribute_key` by which `surviving` keeps or drops the result. With None, any edit drops it.
+        `attribute` identifies the attribute that the result is about. The result is kept until an edit affects that
+        attribute. If `attribute` is None, the result is only kept until the next edit.
         """
         results = self._results.setdefault(attribute, {})
         if key not in results:
@@ -41,7 +42,7 @@ class SharedCalls:
         return cast("T", results[key])
 
     def surviving(self, is_unaffected: Callable[[Hashable], bool]) -> SharedCalls:
-        """Returns the results for the next version of the module."""
+        """Returns a cache with the results that are still valid after an edit."""
         calls = SharedCalls()
         kept = {attribute: results for attribute, results in self._results.items() if is_unaffected(attribute)}
         if kept and sum(map(len, kept.values())) + len(self._numbers) <= _MAX_KEPT:

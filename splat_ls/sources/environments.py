@@ -40,7 +40,7 @@ class TfvarsFile(Record):
 
 
 class Environments(Record, dict=True):
-    """The environments of one version of a module."""
+    """The environments of a module between two edits."""
 
     candidates: tuple[TfvarsFile, ...]
     """The tfvars files that may be environments."""
@@ -96,7 +96,7 @@ class Environments(Record, dict=True):
         return any(address in values for values in self.checked.values())
 
     def changed_since(self, older: Environments) -> Iterator[str]:
-        """Yields the dependencies that the edits since an older version invalidate."""
+        """Yields the dependencies that the edits since `older` invalidate."""
         if self == older:
             return
         if list(self.checked) != list(older.checked) or self.set_anywhere != older.set_anywhere:

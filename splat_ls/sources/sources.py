@@ -1,4 +1,4 @@
-"""One version of a module's files and of the modules that it calls, and what differs between two versions."""
+"""A snapshot of a module's files and of the modules that it calls, and what an edit changes in it."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ M_co = TypeVar("M_co", bound=_HasSources, covariant=True)
 
 
 class Sources(Generic[M_co]):
-    """One version of a module's files, which are read on first use.
+    """A module's files between two edits, which are read on first use.
 
     `load` returns the child module for a call, or None if that module is missing. `M_co` is `Module`, which this layer
     can't import.
@@ -143,13 +143,13 @@ class Sources(Generic[M_co]):
         return sources
 
     def changed_since(self, older: Sources[_HasSources]) -> frozenset[str]:
-        """Returns the dependencies that the edits since an older version invalidate."""
+        """Returns the dependencies that the edits since `older` invalidate."""
         if older not in self._changes:
             changed = set(self.index.changed_since(older.index))
             changed.update(self._changed_calls(older))
             if self.templates_version != older.templates_version:
                 changed.add(TEMPLATES)
-            # Only compare the environments if the older version loaded them. Otherwise, no result depends on them.
+            # Only compare the environments if `older` loaded them. Otherwise, no result depends on them.
             if "environments" in vars(older):
                 changed.update(self.environments.changed_since(older.environments))
             values = [address for address in changed if address.startswith(f"{VALUES}.")]
@@ -164,7 +164,7 @@ class Sources(Generic[M_co]):
     def _changed_calls(self, older: Sources[_HasSources]) -> list[str]:
         """Returns the addresses of the calls whose module has changed."""
         if "children" not in vars(older):
-            # The older version never loaded its child modules, so no result depends on them.
+            # `older` never loaded its child modules, so no result depends on them.
             return []
         new = {name: child.sources.interface for name, child in self.children.items()}
         old = {name: child.sources.interface for name, child in older.children.items()}

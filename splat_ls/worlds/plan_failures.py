@@ -18,7 +18,8 @@ from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeh
 def plan_failures(attribute: AttributeContext) -> Iterator[FailureSite]:
     """Yields the reportable failures that happen with the defaults and tfvars, but not for every caller.
 
-    Each yielded site is evaluated with its placeholders unknown.
+    Callers are expected to replace a placeholder, such as a default of `[]`. So the attribute is evaluated again with
+    those variables unknown, and the failures of that second evaluation are yielded.
     """
     if not attribute.inference.may_fail or not attribute.in_plan.is_surely_evaluated:
         return
