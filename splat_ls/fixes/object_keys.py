@@ -5,26 +5,26 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.fixes.fix import Fix
-from splat_ls.intent.typos import similar_attribute
+from splat_ls.intent.typos import similar_names
 from splat_ls.semantic.context import NodeContext
 from splat_ls.syntax.nodes import Object, ObjectItem, key_name
-from splat_ls.text.record import replace
 from splat_ls.text.span import TextEdit
 from splat_ls.value.type import Type
-from splat_ls.value.value import unknown_value
 
 
 def undeclared_keys(literal: Object, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
     """Yields `(item, name, meant)` for each key of `literal` that `type_` doesn't declare.
 
-    `meant` is the declared but unset attribute that's one typo away from `name`, or None.
+    `meant` is the declared but unset attribute that's one typo away from `name`. It's None unless there's exactly one.
     """
     declared = type_.attributes or {}
     items = {key_name(item): item for item in literal.items}
-    unset = {name: member for name, member in declared.items() if name not in items}
+    unset = [name for name in declared if name not in items]
     for name, item in items.items():
         if name is not None and name not in declared:
-            yield item, name, similar_attribute(unknown_value(replace(type_, attributes=unset)), name)
+            similar = similar_names(name, unset)
+            meant = similar[0] if len(similar) == 1 else None
+            yield item, name, meant
 
 
 def rename_key(literal: NodeContext, item: ObjectItem, name: str) -> Fix:

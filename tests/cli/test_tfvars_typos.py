@@ -44,3 +44,8 @@ def test_a_baseline_entry_for_the_object_hides_the_typo(splat_ls):
     splat_ls("check --baseline b.json")
     splat_ls.write({"prod.tfvars": "queues = { mail = { szie = 1 } }"})
     assert findings(splat_ls, "--baseline b.json") == []
+
+
+def test_an_object_where_a_tuple_belongs_has_no_key_to_correct(splat_ls):
+    splat_ls.write({"main.tf": 'variable "pair" { type = tuple([string, number]) }', "prod.tfvars": "pair = { a = 1 }"})
+    assert [text for text, _ in underlined(splat_ls)] == ["{ a = 1 }"]
