@@ -7,8 +7,7 @@ convert them to one type. An operation whose result may change is called an obse
 on to its result, or is unaffected. For example, `[x]` passes a change to `x` on, one level deeper.
 
 A change is followed through enclosing expressions, locals, loop variables and the variables of local modules. It isn't
-followed out of the module's outputs, or into remote modules, providers and template files. The search also ignores the
-type of the null that `one` returns for an empty list of strings, numbers or objects.
+followed out of the module's outputs, or into remote modules, providers and template files.
 """
 
 from __future__ import annotations
@@ -130,14 +129,14 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # The result stays a tuple, so only a change to its elements is passed on, and scalars can't change.
-        # Nulls are an exception: `flatten([on ? x[*].id : null])` keeps a null that has the type of the list.
+        # The result is always a tuple, so only the types of its elements can change. Scalar elements keep their type.
+        # A null doesn't count as a scalar, because it may be a null list: `flatten([on ? x[*].id : null])`.
         has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
         if change.depth > 0 and not has_only_scalars:
             yield result, change
     elif name == "one" and _may_be_splatted(result):
         # For an empty list, `one` returns a null of the element type. That type matters to a later splat: the engine
-        # refuses the splat of a null list, but turns an untyped null into `[]`.
+        # refuses the splat of a null list, but turns an untyped null into `[]`. Other uses of the null are ignored.
         yield "`one`"
     elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
         yield f"`{name}`"
@@ -158,8 +157,8 @@ def _argument_values(context: NodeContext, call: Call) -> list[Value]:
 def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
     """Returns the values that a call unifies."""
     # An expanded argument holds several operands, which may differ in type: `concat([names, ports]...)`.
-    # `values[-1]` is the join of those operands. List it twice, because `_are_uniform` can accept a lone operand even
-    # if its type is unknown.
+    # `values[-1]` is the join of those operands. List it twice, so that it isn't mistaken for a single operand,
+    # which would need no unification.
     return [*values, values[-1]] if call.expand else list(values)
 
 
@@ -228,8 +227,8 @@ def _has_fixed_type(function: str) -> bool:
 def _attribute_effects(context: NodeContext, change: TypeChange) -> _Effects:
     """Yields the effects of a change to an attribute's whole value.
 
-    `_after_steps` expects the change to a reference's root, so each step from the root to the value adds a level. For
-    example, a change to `local.x` at depth 0 is a change to `local` at depth 1.
+    A reader such as `local.x[0]` is a traversal that starts at `local`. So the change is described as seen from there:
+    a change to `local.x` at depth 0 is a change to `local` at depth 1.
     """
     module = context.module
     name = context.placed.attribute.name
@@ -264,8 +263,8 @@ def _after_steps(traversals: Iterable[NodeContext], change: TypeChange) -> _Effe
         found = splats(context)
         steps_before_splat = found[0].site.marker if found else len(context.node.steps)
         remaining = change.nested(-steps_before_splat)
-        # Skip a traversal that reads below the changed levels. For example, `[for h in x : h.disk][0][*]` only reads an
-        # element of the loop's result, and elements keep their type.
+        # Skip a traversal that reads below the changed levels.
+        # For example, if `local.ids` changes from a list to a tuple, `local.ids[0]` keeps its type.
         if remaining.depth < 0:
             continue
         if any(not splat.site.each_steps and not splat.source_value.is_sequence for splat in found):

@@ -168,7 +168,7 @@ def known_keys(module: Module, block: Declaration) -> list[str]:
 
 
 def own_repetition(context: NodeContext, repetition: Repetition) -> Expression | None:
-    """Returns the `count` or `for_each` of the block around a node, if the node is evaluated for its instances."""
+    """Returns the `count` or `for_each` of the block around a node. None for a node in that argument itself."""
     blocks = repeating_blocks(context.placed)
     return blocks[0].expression(repetition.value) if blocks else None
 

@@ -19,7 +19,7 @@ MAX_TEMPLATE_SIZE: Final = 1_000_000
 
 
 class Templates:
-    """Caches templates as they're saved on disk. `warn` is called if `_may_read` allows a file, but reading fails."""
+    """Reads templates from disk, and caches them. `warn` is called if `_may_read` allows a file, but reading fails."""
 
     def __init__(self, warn: Callable[[str], None]) -> None:
         self.version = 0
