@@ -142,7 +142,7 @@ def _may_wrap_one_value(splat: Splat) -> bool:
     """Returns whether a splat may be there to turn one value, or null, into a list."""
     source = splat.source_value
     if source.is_null:
-        return False  # `null[*]` becomes `[]`.
+        return False  # A source that's always null is no obstacle, because `to_for` writes `null[*]` as `[]`.
     # A bare splat of an untyped value, like `var.untyped[*]`, has no other purpose than wrapping it.
     if splat.role is Role.UNKNOWN and not splat.site.each_steps:
         return True
@@ -167,7 +167,8 @@ def _needless_values(splat: Splat) -> Expression | None:
 def _outer_for(splat: Splat, naming: Naming) -> str | None:
     """Writes only the first splat of a traversal as a `for`, in a form that keeps the splat's type.
 
-    Usually that's `tolist([for …])`. Returns None if other code could still notice a difference.
+    For example, `x[*].nics[*].ip` becomes `tolist([for o in x : o.nics[*].ip])` if `x` is a list.
+    Returns None if other code could still notice a difference.
     """
     context = splat.context
     source = splat.source_value
@@ -200,10 +201,10 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
 
 
 def _stays_tuple(splat: Splat) -> bool:
-    """Returns whether both a splat and its `for` are tuples.
+    """Returns whether a splat's result is a tuple both before and after the conversion to a `for`.
 
-    A single value that may be null doesn't qualify. It's written as `x == null ? [] : [x]`, and the engine converts
-    those two branches to a list.
+    That's false if the source is a single value that may be null. `to_for` then writes `x == null ? [] : [x]`.
+    That conditional gives a list, because its branches differ in length.
     """
     return splat.source_value.type.kind is Kind.TUPLE or splat.always_wraps
 
@@ -248,7 +249,10 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
 
 
 def _only_splat_fails(context: NodeContext, splat: Node) -> bool:
-    """Returns whether `splat` may fail where its `for` works. `context.node` is either the splat or the `for`."""
+    """Returns whether `splat` may fail where the equivalent `for` works.
+
+    `context` is the code before the conversion, so it's either `splat` itself or the `for`.
+    """
     if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
         return True
     return bool(context.value(splat).error) and not context.value().error

@@ -16,7 +16,10 @@ class SharedCause(Record):
     """A key that's equal for all uses of a cause in a module. It holds no nodes, so it survives edits to other code."""
 
     address: str | None
-    """The address of the declaration that contains the cause. If None, all uses are in the same block as the cause."""
+    """The address of the declaration that contains the cause.
+
+    If `address` is None, uses are only grouped within one top-level block.
+    """
     part: tuple[str | int, ...] = ()
     """Tells several causes with the same `address` apart, such as two mistakes in one local."""
     calls: tuple[str, ...] = ()
@@ -24,7 +27,7 @@ class SharedCause(Record):
     has_repair: bool = False
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
     is_switch: bool = False
-    """Whether the use fails because the variables leave a block without instances, or a splat empty."""
+    """Whether the cause is the value of variables, as when `var.on` is false and leaves a block without instances."""
     is_here: bool = False
     """Whether the finding is at the cause itself. Grouping prefers that finding to the findings at the uses."""
 
@@ -59,7 +62,10 @@ def cause_in_variables(variables: Sequence[str], site: FailureSite) -> SharedCau
 
 
 def _empty_block(site: FailureSite) -> str | None:
-    """Returns the address of the block that the failing value comes from: `web` in `web[0].id` or `one(web)`."""
+    """Returns the address of the block that the failing value comes from.
+
+    For example, returns `aws_instance.web` for `aws_instance.web[0].id`.
+    """
     code = site.context.node
     if provenance := site.provenance:
         if provenance.calls:
@@ -70,7 +76,8 @@ def _empty_block(site: FailureSite) -> str | None:
         code = provenance.node
     for node in walk(code):
         if isinstance(node, Traversal):
-            # If the traversal doesn't start with a block's address, keep one step: `local.name` may be a block's alias.
+            # Cut the traversal after the block's address. Cut any other traversal after its first step, because a local
+            # may stand for a block, as with `web = aws_instance.web`.
             length = min(address_length(site.context, node) or 1, len(node.steps))
             if block := whole_block(site.context, prefix(node, length)):
                 return block.address

@@ -18,8 +18,9 @@ def template_uses(context: NodeContext) -> list[NodeContext]:
 
 
 def null_fails_at(context: NodeContext) -> bool:
-    """Returns whether a node goes into a string, a template or a function that refuses null.
+    """Returns whether null is expected to fail in the place of a node.
 
+    That's the case in a string, in the variables of a template, and in a call of a function that refuses null.
     If the node is in a local, the local's readers are ignored, because they may have guards against null.
     """
     if context.is_in_string or refuses_null(context):

@@ -28,8 +28,8 @@ def check_tfvars(
 ) -> Iterator[tuple[Finding, Span]]:
     """Yields the findings of a tfvars file, each with the span of its variable's `type`.
 
-    Only the variables whose `type` is in one of the files `typed_in` are checked. A comment at a `type` hides the
-    findings for that variable in all tfvars files.
+    Only the variables whose `type` is in one of the files `typed_in` are checked.
+    An ignore comment at a variable's `type` hides the findings for that variable in all tfvars files.
     """
     tree = module.sources.tfvars.get(path)
     if tree is None or not tree.sections:
@@ -85,13 +85,14 @@ def _findings(
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
             if isinstance(violation.subject, FailureSite):
-                # An ignore comment or baseline entry for an ill-typed value covers the whole value, even if only one
-                # key is underlined. For example, a comment at `web = {` hides a misspelled key inside the braces.
+                # The value has the wrong type. An ignore comment at the value's start hides the finding, even if a key
+                # further down is underlined. For example, a comment at `web = {` covers a misspelled key in the braces.
                 if comments.hides(rule.code, [_short_span(violation.context).start]):
                     continue
             elif fixes:
-                # Baselines identify a finding by `place`, which leaves out keys that the type lacks. Add the corrected
-                # key, so that a baseline entry for another unused key in the same object doesn't hide a new typo.
+                # Append the correct spelling of the key to `place`, which identifies the finding in a baseline.
+                # Otherwise, all undeclared keys of an object would have the same `place`, such as `var.host[*]`.
+                # A baseline entry for one of those keys could then hide a new typo.
                 place += f".{fixes[0].replacement}"
             finding = Finding(
                 rule.code,

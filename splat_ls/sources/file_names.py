@@ -60,7 +60,7 @@ def is_lock_file(path: str) -> bool:
 
 
 def is_declaring(path: str) -> bool:
-    """Returns whether a module reads a file: configuration, tfvars or the dependency lock file."""
+    """Returns whether a module reads a file: configuration, automatically loaded tfvars, or the lock file."""
     return is_module_file(path) or sets_variables(path) or is_lock_file(path)
 
 

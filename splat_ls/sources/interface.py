@@ -13,7 +13,10 @@ from splat_ls.text.record import Record
 
 
 class Interface(Record):
-    """Cache key: the blocks and attributes of some files, without the comments and whitespace between them."""
+    """A cache key for a module's code. Two keys are equal if their files have the same blocks and attributes.
+
+    Comments and whitespace between the blocks and attributes are ignored.
+    """
 
     trees: Mapping[str, Tree]
     is_same_attribute: Callable[[Attribute, Attribute], bool] = operator.is_

@@ -16,7 +16,7 @@ from splat_ls.syntax.items import Block, PlacedAttribute
 def is_replaced(placed: PlacedAttribute, written: Sequence[Declaration]) -> bool:
     """Returns whether a later override replaces an attribute.
 
-    `written` lists all declarations of the attribute's `owner_address`, in the order in which the engine reads them.
+    `written` lists all declarations of the block or local that `placed` belongs to, in the engine's reading order.
     """
     from_own = list(dropwhile(lambda declaration: declaration.block is not placed.blocks[0], written))
     overrides = [later for later in from_own[1:] if is_override(later.path) and later.block is not placed.blocks[0]]

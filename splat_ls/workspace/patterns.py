@@ -24,12 +24,16 @@ class Patterns:
         self._all = GitIgnoreSpec.from_lines(line for line, _ in self._globs)
 
     def excludes(self, path: str) -> bool:
-        """Returns whether a path or a folder above it is excluded. A folder's path ends in a slash."""
+        """Returns whether `path` or a folder above it is excluded. This method is for the setting `exclude`.
+
+        A folder's path must end in a slash.
+        """
         return self._all.match_file(self._relative(path))
 
     def excludes_entry(self, path: str) -> bool | None:
         """Returns whether the last glob that matches `path` excludes it, or None if no glob matches.
 
+        This method is for `.gitignore` files. Unlike `excludes`, it leaves the parent folders to the caller.
         A glob that only matches a parent folder is skipped, because Git decides separately at each level.
         For example, `!build/` doesn't re-include `build/a.tf` in Git, although it does in pathspec.
         """
