@@ -23,7 +23,7 @@ class Interrupted(BaseException):
             signal.signal(self.signal_number, signal.SIG_DFL)
             signal.raise_signal(self.signal_number)
         # This is only reached on Windows, or if splat-ls is process 1 of a container.
-        # Linux drops these signals for process 1 if it has no handler.
+        # Process 1 survives `raise_signal`, because Linux only delivers the signal to it if it has a handler.
         os._exit(128 + self.signal_number)
 
 

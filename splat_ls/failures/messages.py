@@ -127,7 +127,7 @@ def describe_catch(site: FailureSite) -> str | None:
 
 
 def describe_unused_fallback(null: NodeContext) -> str:
-    """Returns why a `try` or `lookup` gives null. It's empty if the null comes from elsewhere."""
+    """Returns why a `try` or `lookup` gives null despite its fallback, or "" if the null comes from elsewhere."""
     fallback = unused_fallback(null)
     if fallback is None:
         return ""
@@ -151,8 +151,8 @@ def _describe_null(site: FailureSite) -> str:
     null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        # `value` is the join of the operand's values in all instances and iterations. So `value` can have members even
-        # though the operand is null in the failing instance.
+        # An operand with members usually "contains null". But `value` covers all instances and iterations at once.
+        # Its members may come from one instance, while the whole operand "is null" in the instance that fails.
         value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"
@@ -186,8 +186,8 @@ def _describe_step(site: FailureSite) -> str:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
         return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
-    # If only some instances lack an attribute, name the attribute instead of saying "is empty". For example,
-    # `each.value.size` fails for one `{}` among other entries.
+    # If only some instances lack an attribute, name the attribute instead of saying "is empty".
+    # For example, with `for_each = { a = { size = 1 }, b = {} }`, say that `each.value` has no `size`.
     is_one_of_several = site.name and failure.is_in_some_instances
     if failure.actual.length == 0 and (subject or not site.name) and not is_one_of_several:
         return f"{subject or 'Each element'} is empty"
@@ -225,7 +225,10 @@ def _module_call(site: FailureSite) -> str | None:
 
 
 def _path_before_step(site: FailureSite) -> str:
-    """Returns the code before a failing step, from the last `*` on: `nics` for the `ip` of `var.hosts[*].nics.ip`."""
+    """Returns the code before a failing step.
+
+    Inside a splat, the result starts after the star. For example, it's `nics` if `.ip` fails in `var.hosts[*].nics.ip`.
+    """
     node, at = site.position
     text = site.context.source_text
     if site.splat is None:
@@ -264,8 +267,9 @@ def _describe_mismatch(site: FailureSite) -> str:
         if known and not known.parameters and not call.expand:
             # Use the plural for a variadic function: "`merge` takes maps".
             expected = plural_kind(failure.expected)
-    # Only list names from the attribute's declared type. Any other expected type may derive from a secret value.
     if failure.expected_by is ExpectedBy.ATTRIBUTE:
+        # Here `failure.expected` is a declared type, so messages may quote the attribute names in it.
+        # Any other expected type may be inferred from a secret value, whose keys mustn't be shown.
         if block := intended_block(context):
             name = as_code(context.placed.attribute.name)
             return f"{name} only takes this in a nested block, such as {as_code(block)}"

@@ -12,7 +12,11 @@ from splat_ls.text.span import Span
 
 
 def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
-    """Yields the fixes that use all elements of an interpolated list. `code` is the HCL to write for the list."""
+    """Yields the fixes that use all elements of an interpolated list.
+
+    `context` is the expression inside `${…}`. `code` is the list expression that the fixes use in its place.
+    For example, `code` is `x[*].ip` for `"${x.ip}"`, if `x` has a `count`.
+    """
     parent = context.outer.parent
     template = parent.node
     if isinstance(template, Template) and not template.heredoc and parent.is_alone_in_brackets:
@@ -22,7 +26,8 @@ def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
             yield for_update(replace_node(parent.outer.parent, strings))
         return
     if isinstance(template, Template) and isinstance(parent.consumer, Tuple):
-        # Next to other items, as in `["10.0.0.0/8", "${x[*].ip}/32"]`, the new list of strings also needs `flatten`.
+        # The string shares its brackets with other items, as in `["10.0.0.0/8", "${x[*].ip}/32"]`.
+        # Replacing the string with a list makes a nested list, so wrap the brackets in `flatten`.
         strings = _string_for_each_element(parent, template, {context.span(): code})
         if strings and _is_part_of_word(context):
             brackets = parent.outer.parent

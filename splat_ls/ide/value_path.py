@@ -20,7 +20,10 @@ class Wildcard(Enum):
 ANY: Final = Wildcard.ANY
 
 ValuePath: TypeAlias = tuple[str | int | Wildcard, ...]
-"""The keys, positions and wildcards that lead to a name, which is the last item. An empty path matches nothing."""
+"""The keys, positions and wildcards that lead from a value to an attribute inside it.
+
+The last item is the attribute's name, such as "size" in `("disks", 0, "size")`. An empty path matches nothing.
+"""
 
 
 def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:

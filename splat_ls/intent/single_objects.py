@@ -17,18 +17,20 @@ from splat_ls.value.value import Value
 def is_one_object(value: Value) -> bool:
     """Returns whether a value is an object with fixed attributes, not one that serves as a map."""
     if value.is_closed:
-        # A value whose possible keys are all known has fixed attributes, as `merge(host, { port = 22 })` does.
+        # `is_closed` means that every possible key is known, so the attributes are fixed.
         return Kind.OBJECT in value.type.kinds
     return value.type.kind is Kind.OBJECT and not value.element and not value.is_instance_map
 
 
 def is_loop_over_object(context: NodeContext) -> bool:
-    """Returns whether a node is like `[for vpc in aws_vpc.main : vpc.id]`, which visits the object's attributes."""
+    """Returns whether a node is like `[for vpc in aws_vpc.main : vpc.id]`, which visits the object's attributes.
+
+    The sign of this mistake is that the body reads an attribute of the whole object, such as the VPC's `id`.
+    Reading `.port` in a loop over `{ web = { port = 80 } }` is fine, because `port` belongs to the members.
+    """
     node = context.node
     if not isinstance(node, For):
         return False
-    # The sign of the mistake is that the body reads an attribute of the whole object, such as the VPC's `id`.
-    # Reading `.port` in a loop over `{ web = { port = 80 } }` is fine, because the members have that attribute.
     if not is_over_one_value(node, context.scope):
         return False
     # The loop must also be simple enough to be written as `[aws_vpc.main.id]`.
@@ -51,7 +53,7 @@ def intended_block(context: NodeContext) -> str | None:
 
     That block has an argument of the same name, whose type fits the value.
     For example, a CloudFront distribution has `trusted_key_groups` at the top level and in `default_cache_behavior`.
-    The first holds read-only objects, so a list of IDs belongs in the second.
+    The top-level one holds read-only objects, so a list of IDs belongs in `default_cache_behavior`.
     """
     block, *nested = context.placed.blocks
     if nested or block.type != "resource" or len(block.labels) != 2:

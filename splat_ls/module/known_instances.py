@@ -52,7 +52,10 @@ class Instance(Record):
 
 
 def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instance]:
-    """Returns the instances that definitely exist. `blocks` is a result of `repeating_blocks`."""
+    """Returns the instances that definitely exist.
+
+    `blocks` are the blocks that can repeat an attribute, outermost first. Get them from `repeating_blocks`.
+    """
     repetitions = list(repetition_arguments(module, blocks))
     instances = _instances(module, repetitions, outer=Instance())
     return list(islice((instance for instance in instances if len(instance.keys) == len(repetitions)), MAX_LISTED))
@@ -61,8 +64,8 @@ def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instanc
 def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
     """Returns the instances in which `node` can have different values.
 
-    Blocks are expanded down to the innermost block whose `each`, `count` or iterator the node uses. If a block's
-    instances are unknown, a single `Instance` with no bound names represents them all.
+    Listing stops at the innermost block whose `each`, `count` or iterator `node` uses. Deeper blocks don't affect
+    the value of `node`. If a block's instances are unknown, one `Instance` with an empty `bound` stands for them all.
     """
     arguments = repetition_arguments(module, repeating_blocks(placed))
     repetitions = [repetition for repetition in arguments if repetition.attribute.name != "enabled"]
@@ -97,7 +100,7 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
 def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[InstanceKey, Mapping[str, Value]]]:
     """Yields `(key, bound names)` for each instance of a block. `deciding` is the value of `repetition`."""
     if deciding.is_secret:
-        # Don't list the instances of a secret value, because their `each.key` would no longer be marked as secret.
+        # Listing the instances could reveal the secret, because the keys that are built below aren't marked as secret.
         return
     block = repetition.blocks[-1]
     match Repetition(repetition.attribute.name):

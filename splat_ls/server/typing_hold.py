@@ -33,7 +33,7 @@ class TypingHold:
 
     def __init__(self) -> None:
         self._place: tuple[str, Offset] | None = None
-        """`(path, start of the first line)` of the attribute that's being edited. None if the user isn't typing."""
+        """The edited file's path, and the offset of the edited attribute's first line. None if nobody is typing."""
         self._latest: dict[str, set[_Key]] = {}  # By path, the findings of the last check.
         self._old: dict[str, set[_Key]] = {}  # By path, the findings from before the typing.
 
@@ -42,7 +42,7 @@ class TypingHold:
         return self._place is not None
 
     def record_edit(self, path: str, tree: Tree, edit: TextEdit) -> None:
-        """Starts or continues the typing. `tree` is the file after the edit."""
+        """Starts or continues a hold, or ends it on a multi-line paste. `tree` is the file after the edit."""
         start = edit.span.start + len(edit.text)
         if found := tree.attribute_at(start):
             number, placed = found
@@ -83,9 +83,9 @@ def pause_seconds(delay_seconds: float) -> float:
 
 
 def _keys(placed: PlacedFinding) -> list[_Key]:
-    """Returns a key for each use of a finding's cause.
+    """Returns a key for a finding, and one for each of its `other_uses`, which fail because of the same mistake.
 
-    When the user repairs the first use, the finding moves to the next use, and must still be recognized as old.
+    When the user repairs the first use, the finding moves to the next use. It must still be recognized as old there.
     """
     section_start, finding = placed
     return [_Key(use.code, use.message, section_start + use.anchor) for use in (finding, *finding.other_uses)]

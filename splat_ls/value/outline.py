@@ -176,7 +176,7 @@ def _room(entry: Entry, group: Group, width: int) -> int:
 
 
 def _crowded_lines(group: Group, width: int, height: int) -> list[str]:
-    """Lays out a group with more entries than lines. A final comment lists the omitted names, or says "and 5 more"."""
+    """Lays out a group that's taller than `height`. A final comment names or counts the omitted entries."""
     count, comment = _overflow(group.entries, width, height - 2)
     *lines, closer = _lines(replace(group, entries=group.entries[:count]), width, expanded=())
     return [*lines, *comment, closer]

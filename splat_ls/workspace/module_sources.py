@@ -1,6 +1,6 @@
 """Compares the `source` of a call with the one that `init` has recorded.
 
-Source: the packages `getmodules` and `configload` of the engines.
+The comparison is based on the engines' Go packages `getmodules` and `configload`.
 """
 
 from __future__ import annotations

@@ -42,7 +42,10 @@ def source_phrase(splat: Splat) -> str:
 
 
 def _own_source(splat: Splat) -> str:
-    """Returns the code left of the star. For a nested splat, starts after the outer star: `nics` in `x[*].nics[*]`."""
+    """Returns the code of a splat's source.
+
+    For a nested splat, that's only the code between the two stars: `nics` in `x[*].nics[*]`.
+    """
     if splat.site.outer is None:
         return splat.source_text
     return splat.steps_code(splat.site.start, splat.site.marker).removeprefix(".")
@@ -110,7 +113,8 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
     members = elements(splat.context, splat.site.source)
     if members.count == 0:
         return f"an empty list: there are no {members.name}s"
-    # Nested splats give a list of lists, unless an index follows an inner legacy splat, as in `x[*].nics.*.ip[0]`.
+    # Nested splats give a list of lists, unless an inner splat has a `rest`: steps that apply to its whole list.
+    # For example, the `[0]` of `x[*].nics.*.ip[0]` reduces each inner list to one IP.
     if others and not any(other.site.rest for other in others):
         return _nested(others, path, members.each) + _if_list(splat)
     position = ordinal(number_of(steps[0]))
@@ -137,7 +141,7 @@ def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
 
 
 def _of_inner_list(inner: Splat, each: str) -> str:
-    """Returns the sentence for `hosts[*].nics[*].ip`, and for the same form without `.nics` or `.ip`."""
+    """Returns the sentence for a nested splat whose source is a list, as in `hosts[*].nics[*].ip` or `grid[*][*]`."""
     source = _own_source(inner)
     path = inner.each_code
     if source and path:
