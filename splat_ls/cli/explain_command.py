@@ -107,7 +107,7 @@ def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
 
 
 def _with_inner_equivalent(snippet: Snippet) -> str | None:
-    """Returns the expression with its first convertible splat written as a `for`, or the other way around."""
+    """Returns the expression with its first convertible part rewritten: a splat as a `for`, or a `for` as a splat."""
     for context in snippet.contexts:
         if splats(context) or isinstance(context.node, For):
             inner = explain(context)
@@ -119,10 +119,7 @@ def _with_inner_equivalent(snippet: Snippet) -> str | None:
 
 
 def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) -> Iterator[str]:
-    """Yields the lines with an expression's type and values, or the reason why it has no value.
-
-    This includes the values that a hover leaves out.
-    """
+    """Yields the lines with an expression's type and values, or the reason why it has no value."""
     context = plans.context
     value = context.value()
     is_reported = any(finding.severity.reaches(Severity.WARNING) for finding in findings)
@@ -181,7 +178,10 @@ def _labeled(label: str, lines: Iterable[str]) -> Iterator[str]:
 
 
 def _failure(context: NodeContext) -> str:
-    """Returns why an expression has no value. The text doesn't claim that a plan fails: only findings do."""
+    """Returns why an expression has no value.
+
+    The text starts with "No value", not "Error", because only a finding may claim that a plan fails.
+    """
     site = max(failures_in(context), key=lambda site: site.failure.is_certain, default=None)
     if site is None:
         return "No value"

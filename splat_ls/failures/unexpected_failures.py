@@ -74,8 +74,8 @@ def is_intended(site: FailureSite) -> bool:
     """Returns whether the author expects a failure, and handles it with `try`, `can` or a condition."""
     failure = site.failure
     if failure.kind is FailureKind.COMPUTED:
-        # Excuse a "known after apply" failure that the plan doesn't have. For example, `toset(web[*].id)` is known
-        # while `web` has no instances.
+        # Excuse a "known after apply" failure if it goes away with the plan's defaults and tfvars.
+        # For example, `toset(web[*].id)` is known if those values give `web` no instances.
         return site.recurs_in(site.attribute.in_plan) is None
     open_conditions = failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}
     if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
@@ -92,8 +92,9 @@ def is_intended(site: FailureSite) -> bool:
     if any(_probes_type(guard) for guard in failure.guard):
         return True  # The author tests the type first: `can(v.name) ? v.name : v`.
 
-    # An object literal has no declared type, so the author may be allowing for later changes to the literal. Excuse a
-    # missing attribute, or code that tries several shapes: `try(v.name, v)`. A typo is still reported.
+    # For a value without a declared type, excuse a missing attribute, unless the name is a typo.
+    # Also excuse code that tries several shapes, such as `try(v.name, v)`.
+    # Such a value is typically an object literal, and the author may be allowing for later changes to the literal.
     allows_other_form = failure.kind is FailureKind.ATTRIBUTE or _has_other_reading(site.context)
     if allows_other_form and not _has_declared_type(site):
         if site.name and not failure.actual.has_schema and is_other_short_word(failure.actual, site.name):
@@ -115,8 +116,9 @@ def is_intended(site: FailureSite) -> bool:
 
 
 def _is_in_optional_block(site: FailureSite) -> bool:
-    """Returns whether a failure is in a conditional block whose condition may be there to guard the failing code.
+    """Returns whether a failure is in a conditional block, and the condition seems related to the failing code.
 
+    The condition is related if it reads the same iterator as the failing code, or if the failure is an assertion.
     For example, a block with `for_each = each.value.kind == "disk" ? [1] : []` only reads `each.value.size` for disks.
     """
     iteration = binding_iteration(site.context)

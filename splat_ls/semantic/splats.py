@@ -36,7 +36,10 @@ class Splat(Record, dict=True):
         return self.steps_code(self.site.marker + 1, self.site.each_end)
 
     def steps_code(self, start: int, end: int | None = None) -> str:
-        """Returns the code of the steps `[start, end)`, with `.*` and `.0` in brackets where that means the same."""
+        """Returns the code of the steps `[start, end)` in bracket syntax: `.0` becomes `[0]`, and `.*` becomes `[*]`.
+
+        A `.*` is kept if `[*]` would change the meaning.
+        """
         return equivalent_steps(self.site.traversal, self.context.source_text, start, end)
 
     @property
@@ -56,10 +59,10 @@ class Splat(Record, dict=True):
 
     @property
     def may_be_of_map(self) -> bool:
-        """Whether the source can have arbitrary keys, so that it may be either a map or a single object.
+        """Whether the source may be meant as a map, rather than as a single object.
 
-        An example is `merge(var.untyped, var.more)[*].id`. It's False if the splat reads a known attribute of the
-        source.
+        That requires a source that can have arbitrary keys, as in `merge(var.untyped, var.more)[*].id`.
+        If the source itself is known to have an `id`, then `[*].id` treats it as one object, and the result is False.
         """
         source = self.source_value
         if not source.is_map or source.element is None or source.is_closed or source.resource_type:

@@ -55,7 +55,10 @@ def explain_template_loop(context: NodeContext, loop: TemplateFor) -> Explanatio
 
 
 def instance_keys(for_each: NodeContext) -> Shape | None:
-    """Returns the instance keys for any caller if they're known, or else the keys in each plan. None without keys."""
+    """Returns the keys of a block's instances, or None if no key is known.
+
+    If the keys depend on variables, the result lists the keys in each plan.
+    """
     if _keys(for_each.value()):
         return Shape(value=keys_outline(for_each.value()))
     plans = Plans(for_each).without_placeholders()
@@ -78,7 +81,7 @@ def _explain_repeated(noun: str, for_each: NodeContext) -> Explanation:
         return Explanation(f"No {noun}s: `for_each` is empty")
     shape = shape_of(for_each)
     is_only_name = isinstance(for_each.node, Traversal) and is_untyped(for_each.value())
-    # Say nothing about `for_each = var.untyped` without known values, because the sentence would repeat the code.
+    # Say nothing about a reference whose type and value are both unknown. The sentence would only repeat the code.
     if is_only_name and not (shape.value or shape.planned or shape.is_type_by_default):
         return Explanation()
     return Explanation(_how_many(noun, for_each), shape=shape)

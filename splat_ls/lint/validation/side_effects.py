@@ -49,10 +49,10 @@ def has_side_effects(before: NodeContext, after: NodeContext) -> bool:
 
 
 def may_hide_missing_instance(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix for `x.id` would give a resource null or `[]` once a caller switches `x` off.
+    """Returns whether a fix for `x.id` would pass null or `[]` to a resource if a caller switched `x` off.
 
-    For example, `one(x[*].id)` silently passes null, whereas `x[0].id` would stop the plan. If `x` is already off by
-    default, `_passes_nothing_to_resource` decides instead.
+    If `x` has no instance, `one(x[*].id)` silently passes null, whereas `x[0].id` stops the plan.
+    Returns False if `after` is already null or empty with the defaults. `_passes_nothing_to_resource` covers that case.
     """
     block = _switch_read_by(before)
     if block is None or is_on(before, block) or _is_nothing(after.in_plan):
@@ -109,7 +109,8 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
     if any(is_opaque(use) for use in uses):
         # The expected shape is unknown, as in `jsonencode(x.id)` or an argument of a remote module.
         return True
-    # The callers that read an output are unchecked too. But they can only rely on an output that works today.
+    # Validation can't check the callers that read an output either.
+    # But if the attribute or the output fails before the fix, no caller can be relying on the output's shape.
     if context.attribute.in_plan.inference.failures:
         return False
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
@@ -125,8 +126,8 @@ def _passes_nothing_to_resource(before: NodeContext, after: NodeContext) -> bool
     if not _is_nothing(new):
         return False
     if not _switch_read_by(before) and not _fails_for_nothing(before):
-        # An empty result is fine if the fix is about something other than a missing value. For example, the author
-        # expects `values(var.users)[*].mail` to be empty if there are no users.
+        # The mistake isn't a missing value, so an empty result hides no problem.
+        # For example, `values(var.users)[*].mail` repairs the splat of a map, and is rightly empty without users.
         return False
     return _reaches_resource(new)
 
@@ -145,7 +146,7 @@ def _switch_read_by(context: NodeContext) -> Declaration | None:
 
 
 def _fails_for_nothing(context: NodeContext) -> bool:
-    """Returns whether the defaults make a node or its consumer fail for a null, an empty list or a missing instance."""
+    """Returns whether the plan fails in or around a node because of a null, an empty list or a missing instance."""
     for site in failure_sites(context.attribute.in_plan):
         is_related = context.contains(site.context) or site.context.contains(context)
         if is_related and (site.failure.kind in (FailureKind.NULL, FailureKind.EMPTY) or missing_instance(site)):

@@ -56,7 +56,8 @@ def changes_shape(before: NodeContext, after: NodeContext) -> bool:
         return False
     match before.node, after.node:
         case (For(), For()) | (_, Call(name="coalesce")):
-            return False  # Only the loop variables are swapped, or null is replaced.
+            # These fixes keep the shape: swapping the variables of a `for`, and replacing null by using `coalesce`.
+            return False
         case Traversal(), _:
             pass
         case _:
@@ -89,7 +90,10 @@ def _enclosing(context: NodeContext, edits: Sequence[TextEdit]) -> NodeContext:
 
 
 def _omit_other_items(context: NodeContext) -> Iterator[TextEdit]:
-    """Yields edits that reduce each long tuple, object, template or call around `context` to the item containing it."""
+    """Yields edits that shorten each long tuple, object, template or call around `context`.
+
+    The item that contains `context` is kept. See `_MAX_ITEMS` for the reason.
+    """
     for parent, child in pairwise((*context.parents, context.node)):
         items = children(parent)
         if len(items) <= _MAX_ITEMS:
