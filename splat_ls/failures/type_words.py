@@ -22,7 +22,7 @@ def a_kind(type_: Type) -> str:
 
 
 def plural_kind(type_: Type) -> str:
-    """Returns `lists`, or `bools, lists or maps`."""
+    """Returns the kind of a type in the plural: `lists`. Several possible kinds give `bools, lists or maps`."""
     return _alternatives([f"{noun}s" for noun in _nouns(type_)])
 
 
@@ -89,7 +89,7 @@ class Difference(Record):
 def innermost_difference(expected: Type, actual: Value) -> Difference | None:
     """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
 
-    Its path only has names from the expected type, so the keys of a map are left out.
+    The path names only the attributes that `expected` declares. A list index or map key after a name becomes `[*]`.
     """
     found = None
     path = ""

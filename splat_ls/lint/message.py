@@ -23,9 +23,9 @@ class Message(Record):
     defaults: tuple[str, ...] = ()
     """The variables whose defaults cause the failure. They're only named if `files` and `condition` are empty."""
     needs_arguments: bool = False
-    """Whether the code only fails in a plan, although no variable is responsible.
+    """Whether the failure depends on the arguments that this module passes to a child module.
 
-    The failing value then comes from a child module's output, so the message names "the arguments of the module".
+    That's assumed if the code only fails in a plan, but none of this module's variables causes the failure.
     """
 
     def __str__(self) -> str:
@@ -43,7 +43,10 @@ class Message(Record):
         return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
 
     def also_with(self, files: Iterable[str]) -> Message:
-        """Adds `files` to `other_files`. A message without files already applies to all files, and stays unchanged."""
+        """Returns the message with `files` added to `other_files`.
+
+        Adds nothing if `self.files` is empty, because such a message already applies to every tfvars file.
+        """
         others = {*self.other_files, *files}.difference(self.files)
         return replace(self, other_files=tuple(sorted(others))) if self.files else self
 

@@ -62,8 +62,8 @@ class Notices:
     def add_unchecked(self, path: str, document: Document, attribute: Unchecked) -> None:
         """Logs an unchecked attribute, and also queues a warning if no part of the attribute was checked.
 
-        That happens once for each file and reason.
-        Another line number doesn't make a warning new, because lines move as the user types.
+        Does nothing if the same `path` and `attribute.reason` were reported before.
+        Line numbers aren't compared, because lines move as the user types.
         """
         if not self._is_new((path, attribute.reason)):
             return
@@ -79,9 +79,10 @@ class Notices:
         return topic in self._seen
 
     def settle(self, topic: tuple[str, str]) -> None:
-        """Records that the search for a possible warning is done, so that it needn't be repeated.
+        """Records that a slow check is done, whether or not it led to a warning. `is_settled` then returns true.
 
-        `topic` identifies the search, such as `("prod.tfvars", "var-files")`.
+        `topic` identifies the check. For example, `("prod.tfvars", "var-files")` stands for the check that some module
+        has the file `prod.tfvars`, which the setting `var-files` lists.
         """
         self._seen.add(topic)
 

@@ -30,7 +30,7 @@ _RESULTS: Final = {
 
 
 def is_in_pipeline(context: NodeContext, call: Call) -> bool:
-    """Returns whether a splat or `for` is among a call's arguments, at any depth, or iterates over its result."""
+    """Returns whether `call` contains a splat or `for`, or is the source of one: `one(x[*].id)`, `values(x)[*].id`."""
     if any(isinstance(node, For) or has_splat(node) for node in walk(call)):
         return True
     match context.consumer:

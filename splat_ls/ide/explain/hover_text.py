@@ -21,7 +21,7 @@ _BLOCK_FRAME: Final = 3
 
 
 def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
-    """Returns the sentence, the equivalent, the type and the value."""
+    """Returns a hover with the parts that `explanation` has: a sentence, equivalent code, a repair, type and value."""
     page = _Page(is_markdown=is_markdown)
     shape = explanation.shape
     if explanation.sentence:
@@ -71,7 +71,10 @@ def _type_label(shape: Shape) -> str:
 
 
 def _is_type_evident(shape: Shape) -> bool:
-    """Returns whether the type is obvious because the whole value is shown: `["a", "b"]`, not `[(object({ … }))]`."""
+    """Returns whether the type is obvious from the value, as for `["a", "b"]`.
+
+    The value must fit on one line, with no part shortened to `…`.
+    """
     if shape.value is None or "set(" in str(shape.type):  # A set's value looks like a list.
         return False
     code = str(shape.value)
@@ -90,7 +93,7 @@ class _Page:
 
     @property
     def room(self) -> int:
-        """How many lines of code another block can have."""
+        """How many lines of code another block can have before the whole hover is longer than `_HEIGHT`."""
         used_lines = sum(paragraph.count("\n") + 2 for paragraph in self.paragraphs)
         return _HEIGHT - used_lines - _BLOCK_FRAME
 

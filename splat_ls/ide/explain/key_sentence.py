@@ -56,7 +56,10 @@ def _building_loop(collection: NodeContext, seen: frozenset[Hashable] = frozense
 
 
 def _innermost_loop(nested: NodeContext) -> NodeContext | None:
-    """Returns the inner loop, which builds the individual keys: `[for … : [for … : "key"]]`, `[for … : { for … }]`."""
+    """Returns the innermost of nested loops, which builds the individual keys.
+
+    For example, that's the loop over `b` in `[for a in x : [for b in y : "${a}-${b}"]]`.
+    """
     nested = nonempty_branch(nested)
     match nested.node:
         case For(braces=False, body=body) if not nested.value(body).is_primitive:
@@ -69,9 +72,9 @@ def _innermost_loop(nested: NodeContext) -> NodeContext | None:
 
 
 def _template_of(key: NodeContext) -> str | None:
-    """Returns the quoted string template that defines the attribute in `key`, if there's exactly one definition.
+    """Returns the string template that defines `key`, in backticks. None unless `key` has exactly one definition.
 
-    For example, `subnet.key` may be defined by `key = "${name}-${zone}"` in the loop that builds the subnets.
+    For example, if `key` is `subnet.name` and each subnet is `{ name = "${a}-${b}" }`, the template is `"${a}-${b}"`.
     """
     if not isinstance(key.node, Traversal):
         return None
