@@ -21,10 +21,11 @@ def rename(written: str, span: Span, name: str) -> Fix:
 
 
 def ranked(searches: Iterable[Sequence[Fix]]) -> NameMenu:
-    """Returns the menu for the results of several searches, of which the most reliable comes first.
+    """Builds a menu from several searches for the intended name.
 
+    Each item of `searches` has one fix for each name that the search found. The most reliable search must come first.
     The first search that finds exactly one name gives the advice.
-    Until then, a search that finds several names only adds guesses, because the author has to choose.
+    An earlier search that finds several names only adds guesses, because the author has to choose.
     """
     guesses: dict[str, Fix] = {}
     for fixes in searches:

@@ -1,7 +1,7 @@
 """The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
 
 When a change moves findings to another rule, add a row to `_BY_WORLD` or a table like it. `scripts/compare.py` shows
-the hidden findings that reappear. The cases in `_older_codes` are frozen: they describe releases, not today's rules.
+the hidden findings that reappear. Don't update the cases in `_older_codes`, because they describe past releases.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ For example, `x.*.id[2]` becomes `x[2].id`, and another rule then reports the fa
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
 _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
-"""The functions whose argument used to get `type-mismatch` if it's a single object."""
+"""Passing a single object to one of these functions used to be a `type-mismatch`. Today it's a `missing-splat`."""
 
 
 def former_codes(reported: ReportedViolation) -> Iterator[str]:
@@ -54,9 +54,10 @@ def former_codes(reported: ReportedViolation) -> Iterator[str]:
 
 
 def overlapping_codes(violation: Violation) -> Iterator[str]:
-    """Yields the codes of the rules that would report the same failure if inference knew a little less or more.
+    """Yields the codes of rules that could also report the failure of `violation`.
 
-    Any release can move a finding between these rules, so ignore comments and baselines accept all of their codes.
+    Which rule reports a failure depends on how much splat-ls can infer, and any release can change that.
+    So ignore comments and baselines accept all of these codes.
     Settings don't, because turning off `fails-by-default` would then hide nearly every failure.
     """
     attribute = violation.context.attribute
@@ -104,8 +105,8 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
         case NodeContext(node=Tuple()) if violation.cause and violation.cause.is_here:
             yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
         case NodeContext() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
-            # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`, where `app`
-            # uses `enabled`.
+            # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`.
+            # Here, `app` is a single object because it has OpenTofu's `enabled` instead of `count`.
             yield "type-mismatch"
 
 

@@ -21,7 +21,10 @@ Repair: TypeAlias = Callable[[Offset, Finding], Finding]
 
 
 def group_key(section_start: Offset, cause: SharedCause) -> Hashable:
-    """Returns a key that's equal for the uses of a cause in a file."""
+    """Returns a key that's equal for the uses of a cause in a file.
+
+    A cause without an `address` is only unique within its top-level block, so its key includes `section_start`.
+    """
     return cause if cause.address else (section_start, cause)
 
 

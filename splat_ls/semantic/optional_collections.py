@@ -10,12 +10,13 @@ from splat_ls.text.record import Record
 
 
 class OptionalCollection(Record):
-    """The parts of a conditional that gives `collection` if `condition` is `truth`, and `fallback` otherwise."""
+    """The parts of `condition ? collection : fallback`, where `fallback` is empty. The branches may be swapped."""
 
     collection: Expression
     fallback: Expression
     condition: Expression
     truth: bool
+    """The value of `condition` that selects `collection`."""
 
 
 def optional_collection(module: Module, node: Node | None) -> OptionalCollection | None:

@@ -30,7 +30,7 @@ class ReadError(Record):
 class DataTree(Tree):
     """A tree whose blocks come from the `read` callback. It doesn't support incremental edits.
 
-    The file's text is kept to detect changes. Offsets only correspond to that text in tfvars files.
+    `text` is kept to detect changes. Except in tfvars files, the offsets of attributes aren't positions in `text`.
     """
 
     def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool = False) -> None:

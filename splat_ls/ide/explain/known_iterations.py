@@ -75,7 +75,7 @@ def known_iterations(
 
 
 def _is_dropped(condition: Expression, scope: Scope, state: EvalState) -> bool:
-    """Returns whether a loop's `if` is definitely false, so that the iteration gets no row.
+    """Returns whether a loop's `if` is definitely false, so that the hover's table has no row for the iteration.
 
     A secret condition never drops a row. With `if name == var.secret`, the remaining rows would reveal the secret.
     """

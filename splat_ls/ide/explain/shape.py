@@ -77,7 +77,10 @@ def shape_of(context: NodeContext) -> Shape:
 
 
 def values_of(context: NodeContext) -> Shape:
-    """Returns only the values of a node, unless they'd just repeat its code. terraform-ls shows the type."""
+    """Like `shape_of`, but omits the type, which HashiCorp's language server already shows.
+
+    The result is empty if the values would just repeat the node's code.
+    """
     if not is_worth_evaluating(context):
         return Shape()
     # Skip an object or tuple that no plan knows completely, because its items have separate hovers:
@@ -97,7 +100,7 @@ def is_worth_evaluating(context: NodeContext) -> bool:
         return False
     if isinstance(node, Call) and has_trait(node.name, Trait.SERIALIZES):
         return False  # `jsonencode({ … })` would show its argument again, with escapes.
-    # `is_more_than_literal` ignores bare names, so also look for loop variables, as in `"${name}-${zone}"`.
+    # Look for loop variables separately, because `is_more_than_literal` is false for `"${name}-${zone}"`.
     return is_more_than_literal(node) or any(reads_loop(node, loop) for loop in context.enclosing_loops)
 
 
@@ -165,7 +168,7 @@ def _as_written(plans: Plans) -> Planned | None:
         return None
     written = Plans(argument, budget=plans.budget).without_placeholders()
     view = partial(_telling_outline, argument)
-    # Require a value other than null. For an argument like `ipv6_cidr_block = null`, the provider picks the value.
+    # Give up if no value is worth showing. Nulls don't count: with `ipv6_cidr_block = null`, the provider sets a value.
     if not any(view(value) for value in written.values if not value.is_null):
         return None
     table = written.table(view)
@@ -178,7 +181,10 @@ def _as_written(plans: Plans) -> Planned | None:
 
 
 def _splatted_argument(context: NodeContext) -> NodeContext | None:
-    """Returns the value of `name` in the block `a.b`, for `a.b[*].name` or `values(a.b)[*].name`."""
+    """Returns the expression of the resource argument that a splat reads.
+
+    For `aws_subnet.a[*].tags` or `values(aws_subnet.a)[*].tags`, that's the code after `tags =` in `aws_subnet.a`.
+    """
     splat = plain_splat(context)
     if splat is None or splat.role is Role.MAP or len(splat.site.each_steps) != 1:
         return None
