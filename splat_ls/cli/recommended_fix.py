@@ -40,10 +40,10 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
 
 
 def _paths_to_fix(reports: Sequence[Report], paths: Sequence[str]) -> list[str]:
-    """Returns the files with fixable findings. A file in one of the folders in `paths` is replaced by that folder.
+    """Returns a path for each fixable file: the folder in `paths` that contains the file, or else the file itself.
 
-    Repeating `paths` isn't enough, because `check` expands tfvars files to their module, and `fix` doesn't. For
-    example, if `envs` only holds tfvars, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.
+    Repeating `paths` isn't enough. Given a tfvars file, `check` covers the file's whole module, but `fix` doesn't.
+    If `envs` only holds tfvars, `check envs` reports findings in `main.tf`, but `fix envs` changes nothing.
     """
     given = set(map(os.path.abspath, paths))
     targets = set()

@@ -1,8 +1,9 @@
 """Recognizes blocks with at most one instance, and the code that only runs if that instance exists.
 
-`is_on` splits two conditions into facts: the block's `count` or `enabled`, and the guard of a node. The instance exists
-if the guard has all of the block's facts. For example, `count = var.a ? 1 : 0` needs the fact that `var.a` is true, and
-the guard of `x[0]` in `var.a && var.b ? x[0] : null` has that fact.
+`is_on` compares two sets of facts, such as "`var.a` is true". The instance exists if every needed fact is known.
+
+- The needed facts come from the block's `count` or `enabled`. `count = var.a ? 1 : 0` needs `var.a` to be true.
+- The known facts come from a node's guard. At `x[0]` in `var.a && var.b ? x[0] : null`, both variables are true.
 """
 
 from __future__ import annotations

@@ -27,7 +27,7 @@ def scope_in_test(module: Resolver, file: Sequence[Block], placed: PlacedAttribu
 
 
 def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> dict[str, Value]:
-    """Returns the variables that the file declares or sets, as an attribute sees them."""
+    """Returns the values of the test file's variables that are in scope at the attribute `placed`."""
     is_input = placed.blocks[-1].type == "variables"
     visible_blocks = list(file)
     if not is_input:

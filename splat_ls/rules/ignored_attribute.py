@@ -34,8 +34,8 @@ class IgnoredAttribute(Rule):
 
     Correct the name, or remove the attribute. A corrected name changes what's deployed.
 
-    Keys in a call's argument and in tfvars files are reported, unless their value is null. A local may be used
-    elsewhere too, so its keys are only reported if they're one typo away from an attribute that isn't set.
+    An extra key in a `module` block or a tfvars file is reported, unless its value is null. An extra key in a local
+    is only reported if it's one typo away from an unset attribute, because other code may need that key.
 
     In tfvars, a typo in the name of the variable itself isn't reported.
 
@@ -132,15 +132,19 @@ def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, m
     assert name is not None
     span = literal.span(item.key)
     rename = rename_key(literal, item, meant) if meant else None
-    # Equal keys share a cause, so a list of objects with the same extra key gets one finding. Typos are reported one by
-    # one. The cause includes the attribute names of `type_`, because one variable can have several object types.
+    # Extra keys with the same name share a cause, so a list of objects that all have that key gets one finding.
+    # A typo has no shared cause, so each typo gets its own finding.
+    # The cause includes the attribute names of `type_`, because one variable can have several object types.
     declared = type_.attributes or {}
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
 
 
 def _ignored_keys(literal: NodeContext, type_: Type) -> Iterator[tuple[ObjectItem, str, str | None]]:
-    """Yields `(item, name, meant)` like `undeclared_keys`, but only for keys whose value is silently lost."""
+    """Yields `(item, name, meant)` for each key of `literal` that the conversion to `type_` silently drops.
+
+    `name` is the key as written. `meant` is the corrected name if the key is a typo, and otherwise None.
+    """
     assert isinstance(literal.node, Object)
     for item, name, meant in undeclared_keys(literal.node, type_):
         if literal.value(item.value).is_null:

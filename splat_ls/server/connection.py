@@ -11,7 +11,8 @@ from splat_ls.server.server import SplatServer
 class Connection:
     """Handles the messages that are passed to `receive`, and calls `send` with each outgoing one. Messages are JSON.
 
-    Findings wait for a pause in typing only if an event loop is running, as it always is in Pyodide.
+    If an event loop is running, as in Pyodide, the server sends findings after a pause in typing.
+    Without an event loop, the server doesn't wait for that pause.
     """
 
     def __init__(self, send: Callable[[str], object], poll_seconds: float | None = None) -> None:

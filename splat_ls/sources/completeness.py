@@ -23,7 +23,10 @@ In a sample of 139 real mistakes from public commits, no folder exceeded this li
 
 
 class Completeness:
-    """`is_snippet` is true for standard input and untitled documents, which can be any part of a module."""
+    """Tells whether a module may have declarations that `index` lacks.
+
+    `is_snippet` is true for standard input and untitled documents, which may hold only a part of a module.
+    """
 
     def __init__(self, index: ModuleIndex, *, is_snippet: bool) -> None:
         self._index = index

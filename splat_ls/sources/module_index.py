@@ -1,8 +1,8 @@
 """Indexes the declarations in a module's files by address.
 
 Each file has a `_FileIndex`, and `ModuleIndex` merges their declarations and applies override files. After an edit,
-only the changed sections are indexed again. `changed_since` compares two versions, and lists the dependencies that the
-caches must invalidate (see `queries.py`).
+only the changed sections are indexed again. `changed_since` compares the indexes from before and after the edit, and
+lists the dependencies that the caches must invalidate (see `queries.py`).
 """
 
 from __future__ import annotations
@@ -166,7 +166,7 @@ class ModuleIndex:
 
     @cached_property
     def redeclarations(self) -> Mapping[Block, list[Declaration]]:
-        """The declarations that repeat an earlier address, by their top-level block. Overrides are among them."""
+        """All but the first declaration of each address, by top-level block. Those in override files count too."""
         counts = Counter(
             declaration.address
             for file in self._files.values()
@@ -182,12 +182,12 @@ class ModuleIndex:
 
     @cached_property
     def unreadable(self) -> list[str]:
-        """The paths of the files that are unreadable as a whole."""
+        """The paths of the files that can't be read at all, such as invalid JSON."""
         return [path for path, tree in self.trees.items() if is_unreadable(tree)]
 
     @cached_property
     def may_declare_more(self) -> bool:
-        """Whether there may be blocks in code that can't be read."""
+        """Whether the index may lack some blocks, because a file is unreadable or a syntax error hides them."""
         return any(may_declare_more(tree) for path, tree in self.trees.items() if is_module_file(path))
 
     @cached_property
@@ -268,8 +268,9 @@ class _FileIndex:
 
     @cached_property
     def _closed_early(self) -> frozenset[Section]:
-        """The sections whose block may have closed too soon: the last declaring block before a stray `}` or argument.
+        """The sections whose block may have closed too soon.
 
+        The sign is a `}` or an argument outside of any block. The suspect is the last declaration before that code.
         For example, if the line `validation {` is deleted, the validation's `}` closes the variable instead.
         """
         sections = set()
@@ -312,7 +313,7 @@ class _FileIndex:
             if declaration.block.labels:
                 parts.append(declaration.block)
             else:
-                # Identify a local by its attribute, because editing any other local replaces the whole block.
+                # A local's `arguments` hold only that local. Its `block` would also change when a neighbour is edited.
                 parts.append(declaration.arguments)
         return parts
 

@@ -27,5 +27,10 @@ def surely_parses(text: str, value_start: RelOffset) -> bool:
 
 
 def is_literal(text: str, value_start: RelOffset) -> bool:
-    """Returns whether a value is a number, keyword or plain text, a list of those, or `{}`. Comments don't matter."""
+    """Returns whether a value is a plain literal. Comments are ignored.
+
+    A plain literal is a whole number, `true`, `false`, `null`, `{}`, a string, a heredoc, or a list like `[1, "a"]`.
+    A list may only hold whole numbers and strings. A string or heredoc with a `{` isn't plain.
+    Neither is a string with a backslash.
+    """
     return _LITERAL.fullmatch(text, value_start) is not None

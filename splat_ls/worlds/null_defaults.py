@@ -13,7 +13,7 @@ from splat_ls.value.value import Tristate
 def null_collection(site: FailureSite, attribute: AttributeContext) -> NodeContext | None:
     """Returns the null collection that causes a failure, such as `var.names` in `length(var.names)`."""
     if not site.context.value().is_null:
-        # The operand itself has to be null. In `join(",", [var.name])`, only an element is null.
+        # Skip a failing value that isn't itself null. In `join(",", [var.name])`, only an element of the list is null.
         return None
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):
@@ -39,7 +39,10 @@ def _is_only_tested(reference: NodeContext, operand: NodeContext) -> bool:
 
 
 def null_cause(context: NodeContext, null: Expression) -> SharedCause | None:
-    """Returns the shared cause for the expression `null`, if it resolves to a variable or a variable's attribute."""
+    """Returns the cause that groups the failures due to the same null variable, or the same attribute of a variable.
+
+    `null` is the expression whose value is null, such as `var.backup`. Returns None if `null` refers to anything else.
+    """
     root, *steps = resolved_path(context.module, null)
     names = [step for step in steps if isinstance(step, str)]
     # Require a constant path such as `var.a.b`. `each.value.b` and `var.a[each.key]` differ from block to block.

@@ -1,8 +1,8 @@
 """Lays out the values of an expression in several environments and instances, so that their differences show.
 
-A row has environment names, instance keys and a value: `dev, prod ["web"] = 2`. The available lines are divided among
-the listings, and each listing shows its most varied rows. Long values wrap into any spare lines, and `difference.py`
-shortens the values that still don't fit.
+A row has environment names, instance keys and a value: `dev, prod ["web"] = 2`. A `Listing` holds the rows of one
+environment, or of several with equal values. Each listing gets a share of the lines, and prefers rows that differ.
+Long values wrap into any spare lines, and `difference.py` shortens the values that still don't fit.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ class Listing(Record):
 
     environments: tuple[str, ...]
     cells: Mapping[InstanceKeys, Cell]
-    """The value in each instance or iteration. If there are none to tell apart, the only key is `()`."""
+    """The value in each instance or iteration. If one cell stands for the whole listing, its key is `()`."""
     row_count: int = 1
     """The number of instances or iterations, including those that weren't evaluated."""
     may_have_more: bool = False
@@ -92,7 +92,8 @@ def _value_lines(cells: Sequence[Outline], *, width: int, height: int) -> list[l
     """Returns the lines of each value. Long values wrap into the spare lines, and are cut until the table fits."""
     by_text = {str(cell): cell for cell in cells}
     length = max(map(len, by_text))
-    # Skip the lengths at which the text exceeds the table's area, because no wrapping could make it fit.
+    # Values are cut to `length` characters. First shrink `length` until all values total at most `width * height`
+    # characters, because no wrapping could make more text fit.
     while sum(min(len(str(cell)), length) for cell in cells) > width * height:
         length = int(length * _SHRINKING)
     while length > width:
