@@ -94,10 +94,10 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # `links.files` omits a folder if all of its code files are the targets of links, because that's not a real module.
-    # Record the unchecked tfvars files of such a folder, so that the summary mentions them.
-    # For example, `envs` only holds `variables.tf` and `prod.tfvars`, and each module links to `envs/variables.tf`.
-    # Then `envs/prod.tfvars` is only checked if a module links to that file too.
+    # Record the unchecked tfvars files in the folders that `links.files` omits, so that the summary mentions them.
+    # A folder is omitted if other folders have symbolic links to all of its code files. Such a folder isn't a module.
+    # For example, `shared` holds `variables.tf` and `prod.tfvars`, but modules only link to `shared/variables.tf`.
+    # Then nothing checks `shared/prod.tfvars`.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):

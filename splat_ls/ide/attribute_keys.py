@@ -95,8 +95,9 @@ def _trace(context: NodeContext, path: ValuePath) -> _Results:
                 yield _Lookup(lookup.context, (ANY, *lookup.path)) if is_expanded else lookup
         case Traversal():
             inner = path_through(node.steps, path)
-            # Continue only if the path still ends in the wanted name. `path_through` drops a name that is read from a
-            # list. For example, the list `hosts[*].name` has no attribute `zone`.
+            # Continue only if `inner` still ends in the wanted name, `path[-1]`.
+            # `path_through` drops that name if `path` reads an attribute of a splat's result, since a list has none.
+            # An example is the path `("zone",)` into `hosts[*].name`.
             if inner[-1] == path[-1]:
                 yield _Lookup(context.inside(node.source), inner)
         case Variable():
@@ -171,7 +172,8 @@ def _trace_function(context: NodeContext, call: Call, path: ValuePath) -> list[_
         case name, _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             if has_trait(name, Trait.PICKS_ARGUMENT) or not context.value().is_sequence:
                 return [_Lookup(argument, path) for argument in arguments]
-            # Look in every member of the arguments: the function may move elements, and `values` reads a map.
+            # Use `ANY`, because a position in the result may not match one in the argument, as with `reverse(list)`.
+            # `ANY` also matches the members of a map, which `values(map)` needs.
             if element:
                 return [_Lookup(argument, (ANY, *element)) for argument in arguments]
     return []

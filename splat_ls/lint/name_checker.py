@@ -3,7 +3,7 @@
 They run apart from the other rules, once for each top-level block:
 
 - Their findings are the same for every caller and in every environment.
-- Their fixes aren't validated. `aws_subnet.privat[*].id` is corrected even if `private` turns out to be a map.
+- Their fixes aren't validated. A misspelled name is corrected even if the expression then fails for another reason.
 - The server doesn't cache their findings, because any new declaration can change which name they suggest. If they were
   cached with the other findings, typing a declaration's name would reevaluate every attribute with an undeclared name.
 """
@@ -33,8 +33,8 @@ def check_names(
 ) -> list[PlacedFinding]:
     """Returns a finding for each use of a wrong name. `starts` maps the sections to check to their offsets.
 
-    A crash is only appended to `unchecked` if the list has no crash yet. Otherwise, a bug in the parser would be
-    reported twice, since it also breaks the other rules.
+    If a rule crashes, the crash is appended to `unchecked`, unless that list already has a crash.
+    This avoids duplicates: a bug in the parser crashes both the rules about names and the other rules.
     """
     name_rules = [rule for rule in rules if rule.category is Category.NAMES]
     found: list[PlacedFinding] = []

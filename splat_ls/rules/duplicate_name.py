@@ -52,7 +52,7 @@ variable "zone" {
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         if block.type not in LABELS or block.type == "terraform":
-            # Only check blocks that declare names. `terraform` blocks are only indexed for their provider versions.
+            # Skip blocks that declare no name. `terraform` is only in `LABELS` so that provider versions are indexed.
             return
         index = module.sources.index
         for declaration in index.redeclarations.get(block, ()):

@@ -39,8 +39,8 @@ class TemplateError(Rule):
     For a shell's `${HOME}`, write `$${HOME}`. It's a warning if only some inputs fail, or if `try` hides the failure.
 
     The path must be written out, with or without `path.module`. A relative path starts at the root module, and the
-    module that's being checked counts as the root. Only the saved file is read, and not if it's hidden, ignored by Git
-    or outside the repository.
+    module that's being checked counts as the root. Unsaved changes to a template aren't checked. A template is skipped
+    if it's hidden, ignored by Git or outside the repository.
 
     `fix` changes nothing, even with `--unsafe`.
     """
@@ -142,7 +142,8 @@ def _missing_variables(use: _Use) -> Violation | None:
 def _meant_variable(missing: str, passed: Value, template: TemplateFile) -> str | None:
     """Returns the passed variable that `missing` probably means. None unless there's exactly one candidate.
 
-    A candidate is one typo away from `missing`, or else is unused and has the same words.
+    The candidates are the names that are one typo away from `missing`. If there are none, the candidates are the unused
+    names that only add, drop or reorder words, such as `domain_name` for `domain`.
     """
     if not may_show(passed, Detail.KEYS):
         return None

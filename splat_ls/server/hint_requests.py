@@ -24,7 +24,7 @@ _Answer: TypeAlias = asyncio.Future[list[InlayHint]]
 
 
 class InlayHints:
-    """Computes hints in the background, like findings, because Neovim asks for the whole file after each keystroke."""
+    """Computes hints in the background, because Neovim requests all of a file's hints after each keystroke."""
 
     def __init__(
         self, workspace: Workspace, notices: Notices, scheduler: Scheduler, refresh: Callable[[], None]

@@ -62,7 +62,7 @@ class Environments(Record, dict=True):
 
     @cached_property
     def checked(self) -> Mapping[str, Values]:
-        """The values of each environment, by its name.
+        """The values of each of the `checked_files`, by file name. Unlike `files`, this accounts for the other files.
 
         Two files with no variable in common may be used together in one plan, like `common.tfvars` and `dev.tfvars`. So
         in the environment `dev.tfvars`, the variables that `common.tfvars` sets are unknown, and vice versa.
@@ -119,8 +119,8 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
 def _surely_set(file: TfvarsFile, values: Values) -> AbstractSet[str]:
     """Returns the addresses that a file sets. If the file doesn't parse, its text is searched for `name =`.
 
-    Without that search, a half-typed `dev.tfvars` would have no variable in common with `prod.tfvars`, and `checked`
-    would assume that the two files are used together.
+    A file that doesn't parse mustn't count as empty. A half-typed `dev.tfvars` would then have no variable in common
+    with `prod.tfvars`, so `Environments.checked` would assume that the two files are used together.
     """
     if not is_unreadable(file.tree):
         return values.keys()

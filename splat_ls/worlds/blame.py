@@ -61,7 +61,8 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     # 2. The argument that the failing value is a part of, such as `rules` if one of the rules has a misspelled key.
     yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
-        # 3. For a wrong shape, a changed argument that holds the value. A switch only makes such a mistake reachable.
+        # 3. For a wrong shape, a changed argument that holds the failing value.
+        # It ranks above the bools of step 4, because a bool only makes a wrong shape reachable.
         yield from holding_the_value(changed)
     # 4. A changed bool. For example, `with_gateway = true` enables a block that indexes an empty default.
     yield from (name for name in changed if values[name].type.kind is Kind.BOOL)
@@ -81,7 +82,7 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
     """Returns the index of the entry in a map or list argument that causes the failure, as code: `["db"]` or `[1]`.
 
     The call is evaluated with one entry at a time, and the first failing entry wins. Returns None if no entry or every
-    entry fails. `argument` has to have the values of a plan.
+    entry fails. `argument.module` must be a plan, so that the caller's variables have values.
     """
     call = failure.attribute.calls[0]
     value = argument.inference.value
@@ -110,7 +111,8 @@ def failing_entry(failure: ChildFailure, argument: AttributeContext) -> str | No
         return not fails_with(other for other in positions if other != position)
 
     if fails_with([]):
-        # The argument fails even without entries, so it's wrong as a whole, like a map where a list is expected.
+        # The call fails even with an empty argument, so no entry is to blame.
+        # For example, the argument is a map, but the child module needs a list.
         return None
     failing = [position for position in positions if fails_with([position])]
     if _is_lookup(failure.site):

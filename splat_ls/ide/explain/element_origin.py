@@ -10,7 +10,10 @@ from splat_ls.syntax.nodes import Call, Conditional, For, Object, Tuple, Variabl
 
 
 def element_origin(collection: NodeContext) -> str | None:
-    """Describes a loop variable or `each.value`: ``each element of `var.disks` ``. None if no source can be quoted."""
+    """Returns a phrase that says where an element of `collection` comes from, such as "each element of `var.disks`".
+
+    The phrase explains a loop variable or `each.value`. Returns None if the origin's code can't be quoted.
+    """
     origin = _origin(collection)
     match origin.node:
         case For(source=source, body=body, grouping=False):
