@@ -36,7 +36,10 @@ def has_password(module: Resolver, variable: str) -> bool:
 
 
 def without_passwords(value: Value, name: str) -> Value:
-    """Makes all parts of a value unknown that look like passwords. Returns the same object if there are none."""
+    """Replaces each likely password in `value` with an unknown value. Returns `value` itself if there are none.
+
+    `name` is the variable or key that holds `value`.
+    """
     if value.data is None or isinstance(value.data, bool) or value.data == "" or value.length == 0:
         return value
     if is_secret_name(name) or (isinstance(value.data, str) and _SECRET_TEXT.search(value.data)):

@@ -29,9 +29,9 @@ class UnknownName(Rule):
         value = aws_ami.base[*].id          # data.aws_ami.base
         value = [for o in var.list : p.id]  # o
 
-    In a whole module, every undeclared name is reported. That's a folder that has a `terraform` block, and reads at
-    most four undeclared variables. Elsewhere, a tool such as Terragrunt may add files before a plan. So other folders,
-    standard input and untitled documents only get evident typos, forgotten prefixes and unknown words in a loop's body.
+    Every undeclared name is reported if the folder has a `terraform` block and at most four undeclared variables.
+    In other folders, a tool such as Terragrunt may add files before a plan. There, the rule only reports evident typos,
+    forgotten prefixes and unknown words in a loop's body. The same goes for standard input and untitled documents.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
     reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.
@@ -127,7 +127,7 @@ def _fixes(undeclared: Undeclared, corrections: list[Correction]) -> list[Fix]:
 
 
 def _function_violation(call: Call, attribute: AttributeContext) -> NameViolation | None:
-    """Reports a misspelled function. A name that resembles no known function may exist in a newer engine."""
+    """Reports an unknown function only if it resembles a known one. Any other may exist in a newer engine."""
     if not resolves_names(attribute):
         return None
     similar = similar_names(call.name, FUNCTIONS)

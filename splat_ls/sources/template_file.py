@@ -30,7 +30,7 @@ TEMPLATES: Final = "(templates)"
 
 
 class TemplateFile(Attribute):
-    """One saved version of a template. Offsets count from the start of the file."""
+    """A template file, with the text that was read from disk. Offsets count from the start of the file."""
 
     def __init__(self, path: str, text: str) -> None:
         super().__init__(text, name="", value_start=0)

@@ -23,7 +23,10 @@ _WORD: Final = re.compile(r"\\.|[^\W_]+|.")
 """A part of a string that shouldn't be split: an escape, a run of letters and digits, or any other character."""
 _MIN_WIDTH: Final = len('"…a word…"')
 _MIN_ROOM: Final = 30
-"""The minimum width of a shortened entry, other than a row's first. A narrower entry would be mostly `…`."""
+"""The minimum width of a shortened entry. A narrower entry would be mostly `…`.
+
+The first entry that a row keeps only needs `_MIN_WIDTH`.
+"""
 _MIN_FILLER_ROOM: Final = 60
 """The minimum width of a shortened filler. With less room, a filler is only kept if it fits whole."""
 _WIDENING: Final = 8
@@ -38,7 +41,8 @@ def distinct_lines(outlines: Sequence[Outline], width: int) -> list[str]:
         for texts in _same_lines(lines):
             wider = cut_rows(by_text, room)
             lines |= {text: wider[text] for text in texts}
-    # As a last resort, treat rows that still look the same as a separate table, so that they can keep other entries.
+    # If some rows still look the same, cut them again without the other rows.
+    # `cut_rows` then chooses the entries in which just these rows differ.
     for _ in outlines:
         for texts in _same_lines(lines):
             lines |= cut_rows({text: by_text[text] for text in texts}, 2 * width)
@@ -108,10 +112,10 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
 def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outline]]:
     """Returns `{key: {row: content}}` for the positions or names at which the rows differ, most useful first.
 
-    Keys that all rows have come first. Ties go to early positions, or to short attributes with many distinct values.
+    The more rows have a key, the earlier it comes. In a tie, the elements of a list keep their order.
 
-    If a row has no differing entry, the equal columns are added at the end. Otherwise, that row would be shown as
-    `{ … }` when another row only adds an entry.
+    If a row has none of these keys, the remaining columns are appended, so that the row has something to show.
+    For example, `{ a = 1 }` and `{ a = 1, b = 2 }` only differ in `b`. Without `a`, the first row would be `{ … }`.
     """
     columns: dict[_Key, dict[str, Outline]] = {}
     for row, group in groups.items():
