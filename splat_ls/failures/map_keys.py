@@ -25,10 +25,10 @@ class SkippedKey(Record):
 
 
 def skipped_key(site: FailureSite) -> SkippedKey | None:
-    """Returns where a failing traversal lacks a key.
+    """Returns the place where a failing traversal lacks a map key, or None.
 
-    The failure can come later than the missing key, since a map's type allows any key. splat-ls infers `var.sites.name`
-    as the site with the key "name". The failure only appears where that site is used as a string.
+    The step that skips the key may not fail itself, because a map's type allows any key. For example, `var.sites.name`
+    is inferred as the element `var.sites["name"]`. The failure only appears when that object is used as a string.
     """
     context = site.context
     node = context.node
@@ -44,8 +44,8 @@ def skipped_key(site: FailureSite) -> SkippedKey | None:
         if is_one_object(value) and is_declared(context.module, value):
             # Skip a declared object, such as `object({ disk = object({ size = number }) })`. It isn't meant as a map.
             continue
-        # A key is only missing if the remaining steps work on an element. They don't in `var.sites.name.nmae`, so
-        # "name" is treated as a real key.
+        # A key is only missing if inserting a key makes the traversal work.
+        # For example, `var.sites.name.nmae` doesn't lack a key, because `var.sites[key].name.nmae` fails too.
         if apply_steps(value.each, node.steps[at:], context.scope).error is None:
             return SkippedKey(collection, step.name, steps=equivalent_steps(node, context.source_text, at))
     return None

@@ -14,9 +14,12 @@ from splat_ls.text.record import replace
 
 
 def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | None:
-    """Returns a loop that applies steps to a block's instances, in the order of the list that their keys come from.
+    """Returns the code of a `for` that applies `steps` to each instance of the block `source`.
 
-    None if there's no such list, if the list is already sorted, or if the order doesn't matter.
+    The `for` keeps the order of the list in the block's `for_each`. With `for_each = toset(var.zones)`, the code is
+    like `[for k in var.zones : aws_subnet.a[k].id]`.
+
+    Returns None if there's no such list, if the list is already sorted, or if the order doesn't matter.
     """
     block = whole_block(context, source)
     if block is None or context.placed.blocks[0].type == "run":
@@ -43,7 +46,7 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
     if steps:
         values += f"[*]{steps}"
     if steps and rest:
-        values = f"({values})"  # Otherwise, the trailing index would apply to each element.
+        values = f"({values})"  # Without parentheses, the splat would apply `rest` to each element.
     loop = ordered_loop(context, source, steps)
     if loop is None:
         yield proven(replace_node(context, values + rest))

@@ -44,15 +44,19 @@ def similar_attribute(value: Value, written: str) -> str | None:
 
 
 def is_typo(value: Value, written: str) -> bool:
-    """Returns whether `written` is a misspelled attribute of `value`. Another digit or a plural `s` isn't a typo."""
+    """Returns whether `written` is a misspelled attribute of `value`.
+
+    A difference in a digit or a plural `s` doesn't count: `ipv6` isn't a typo for `ipv4`.
+    """
     known = similar_attribute(value, written)
     return known is not None and not _is_related(written, known)
 
 
 def is_misspelling(written: str, known: str) -> bool:
-    """Returns whether `written` is almost surely a typo for `known`, given that they're one typo apart.
+    """Returns whether `written` is almost surely a typo for `known`. The two names must be one typo apart.
 
-    Some pairs of similar names are usually deliberate, such as `var.zone_a` and `var.zone_b`.
+    This test is stricter than `is_typo`. It also treats a different short word as deliberate, as in `var.zone_a` and
+    `var.zone_b`.
     """
     return not _is_related(written, known) and not _differs_in_short_word(_words(written), _words(known))
 

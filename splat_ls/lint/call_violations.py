@@ -23,8 +23,8 @@ Checking the argument `create = false` has five steps:
    `child_cause` is None.
 3. Group (`_group_of`). Both failures are about a missing value, so they form one group. Only the first is reported.
 4. Explain (`explain_failures`). The rule `fails-by-default` returns a violation at `terraform_data.vm[0].id`.
-5. Move that violation to the argument (`at_argument`). A module should cope with being switched off
-   (`_is_module_at_fault`), so the rule's fix is kept as a help text. It's never applied.
+5. Move that violation to the argument (`at_argument`). `web` is at fault, because a module should cope with being
+   switched off (`_is_module_at_fault`). So the rule's fix for `web` is shown as a help text, but never applied.
 
 The result is one finding:
 
@@ -85,10 +85,9 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
         # Skip an argument that's wrong in itself, such as the nested list `[aws_subnet.a[*].id]`. It already has a
         # finding, and the child module's failures are probably a consequence.
         return []
-    # Only the first failure of each group is reported, so the order matters. The first sort only breaks ties.
+    # Sort the failures, because only the first of each group is reported: errors before warnings, then by address.
     by_address = sorted(failures, key=_address_if_unknown)
-    # The second sort puts errors before warnings. At an argument, only a splat or `for` that's wrong for any input is
-    # an error (see `at_argument`).
+    # `at_argument` only reports an error for a splat or `for` that's wrong for any input.
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
     for blamed in errors_first:
@@ -120,7 +119,8 @@ def _address_if_unknown(blamed: BlamedFailure) -> str:
     """Sort key: orders the "known after apply" failures by the address of their block.
 
     One argument can make both a `count` and a `for_each` unknown, but only the first failure is reported. The order
-    thus decides between `count-unknown` and `for-each-unknown`. Keep the order, because users' baselines have the code.
+    thus decides between `count-unknown` and `for-each-unknown`.
+    Don't change the order, because users' baselines record which rule was reported.
     """
     failure = blamed.failure
     return failure.attribute.address if failure.site.failure.kind is FailureKind.COMPUTED else ""

@@ -68,7 +68,7 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Nod
 
 
 def through_locals(context: NodeContext) -> NodeContext:
-    """Like `definition`, but for contexts: follows `local.x` to the expression that defines it."""
+    """Follows `local.x` to the expression that defines it, through any aliases. Other nodes are only unwrapped."""
     context = context.unwrapped
     local = defining_local(context.module, context.node)
     if local is None:
@@ -94,7 +94,7 @@ def upstream(context: NodeContext) -> Iterator[NodeContext]:
 
 
 def local_value(reference: NodeContext) -> NodeContext | None:
-    """Returns the value of the local that a traversal starts with."""
+    """Returns the defining expression of the local that `reference` starts with: `local.x` in `local.x[0].id`."""
     local = local_of(reference.module, reference.node)
     if local is None:
         return None

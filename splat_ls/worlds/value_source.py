@@ -1,4 +1,4 @@
-"""Describes a plan's values for messages: the files that set them and, unless they may be secret, the values."""
+"""Describes variables for messages: which tfvars files set them, and to what. Possible secrets are left out."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ _WIDTH: Final = 20
 
 
 def tfvars_values(module: Module, variables: Iterable[str]) -> Iterator[TfvarsValue]:
-    """Yields the lines in tfvars files that set some variables."""
+    """Yields the lines in tfvars files that set any of `variables`."""
     for variable in variables:
         given = module.declaration(tfvars_address(variable))
         declared = module.declaration(variable)
-        # If it's uncertain whether the file sets the variable, `given` has no value: `given.arguments` is empty.
+        # Only count a file that definitely sets the variable. For an unreadable file, `given.arguments` is empty.
         if given and declared and given.arguments:
             yield TfvarsValue.of(given.path, declared)
 
 
 def tfvars_files(module: Module, variables: Iterable[str]) -> tuple[str, ...]:
-    """Returns the names of the files that set some variables."""
+    """Returns the names of the tfvars files that set any of `variables`."""
     return tuple(sorted({value.file for value in tfvars_values(module, variables)}))
 
 

@@ -38,7 +38,7 @@ def definition_code(definition: NodeContext) -> str | None:
 
 
 def _calls_sensitive(definition: NodeContext) -> bool:
-    """Returns whether quoting a part of a local might reveal `sensitive("…")`."""
+    """Returns whether a local calls `sensitive` anywhere. If so, quoting its code might reveal a secret."""
     return any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call))
 
 
