@@ -51,7 +51,8 @@ def _outermost(folders: set[str]) -> list[str]:
 
 
 def _caller_index(linter: Linter, roots: Iterable[str]) -> CallerIndex:
-    # Search in a separate workspace that ignores invalid settings. They're only errors in folders that are checked.
+    # Search in a separate workspace that doesn't report invalid settings.
+    # The search also visits folders that aren't being checked, and their settings shouldn't cause an error.
     workspace = Workspace(CODES, report=lambda _message: None, roots=roots)
     workspace.all_settings.override(linter.workspace.all_settings.overrides)
     index = CallerIndex(workspace)

@@ -50,9 +50,10 @@ def failing_null(site: FailureSite) -> NodeContext | None:
 
 
 def unused_fallback(null: NodeContext) -> NodeContext | None:
-    """Returns the fallback of the `try` or `lookup` that `null` comes from, such as `{}` in `try(x.optional, {})`.
+    """Returns the fallback argument if the node `null` gets its value from a call to `try` or `lookup`.
 
-    Both functions return an attribute that exists but is null, instead of using the fallback.
+    Neither function uses its fallback for an attribute that exists but is null.
+    For example, if `x.optional` is null, `try(x.optional, {})` is null too. The unused fallback is `{}`.
     """
     null = through_locals(null)
     match null.node:

@@ -53,7 +53,8 @@ def likely_element(context: NodeContext, collection: Expression, steps: str) -> 
 def own_instance(splat: Splat) -> Fix | None:
     """Returns the fix that writes `element(x[*].id, count.index)` as `x[each.key].id`.
 
-    None unless the enclosing block iterates over the keys of `x`.
+    The fix is for a block that has moved from `count` to `for_each`, but still uses `count.index`.
+    None unless that block iterates over the keys of `x`.
     """
     context = splat.context
     site = splat.site

@@ -17,7 +17,10 @@ from splat_ls.syntax.nodes import (
 
 
 def to_legacy(traversal: Traversal, text: str) -> str | None:
-    """Returns a traversal with its only full splat written as `.*`, None if that would mean something else."""
+    """Returns the code of `traversal` with `[*]` rewritten as `.*`.
+
+    None unless `traversal` has exactly one splat, and that splat is `[*]`. Also None if the meaning would change.
+    """
     sites = splat_sites(traversal)
     if len(sites) != 1 or sites[0].is_legacy:
         return None

@@ -19,7 +19,10 @@ from splat_ls.worlds.value_policy import is_reportable, is_unmade_choice, placeh
 
 
 class BlamedFailure(Record):
-    """A failure in a child module, and the variable to blame. `failure.attribute.calls[0]` is the reported call."""
+    """A failure in a child module, and the variable to blame.
+
+    The failure may be several module calls deep. The finding is at the outermost call, `failure.attribute.calls[0]`.
+    """
 
     failure: ChildFailure
     variable: str | None
@@ -34,7 +37,10 @@ class BlamedFailure(Record):
 
     @property
     def lacks_value(self) -> bool:
-        """Whether a value is absent or a splat is too short, rather than of the wrong shape."""
+        """Whether the failing value is null, empty or missing, rather than of the wrong shape.
+
+        Also true if the result of a splat or `for` has too few elements, as in `(x[*].id)[2]` with two IDs.
+        """
         site = self.failure.site
         is_short_splat = site.provenance is not None and not site.failure.kind.is_about_type
         return is_absence(site) or is_short_splat
@@ -74,7 +80,8 @@ def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeConte
     if not failure.site.failure.kind.is_about_type or not argument.inference.value.provenance_within:
         return False
     if failure.in_called_module.attribute.calls:
-        return False  # An inner call may have no instances.
+        # The failure is in a module that the child calls in turn. For some inputs, that call may have no instances.
+        return False
     return Evidence.CERTAIN.accepts(failure.recurs_from(argument.module))
 
 
@@ -85,7 +92,10 @@ def without_placeholders(failure: ChildFailure, caller: Module) -> Module:
 
 
 def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
-    """Yields the reportable failures of a call. They will be cached, so their `ChildFailure.context` is None."""
+    """Yields the reportable failures of a call.
+
+    Each failure's `context` is None, because the failures are cached, and a cached result must not refer to its module.
+    """
     placed = next((placed for placed in attributes_in(call) if placed.attribute.name == "source"), None)
     if placed is None:
         # A `module` block without `source` only overrides another block.

@@ -136,8 +136,8 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
             return None
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
             return from_finding(subject, finding, fails=finding.severity is Severity.ERROR)
-        # The node only fails in the plan. Omit "Fails:", because the message already states the condition.
-        # For example, it starts with "With the default of `var.hosts`".
+        # If the node only fails in the plan, omit the prefix "Fails:". The message already says when the node fails.
+        # For example, the message starts with "With the default of `var.hosts`".
         if is_serious and any(site.context.node is subject.node for site in failures_in(context.in_plan)):
             return from_finding(subject, finding, fails=False)
 
@@ -152,7 +152,8 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
 def _findings(context: NodeContext) -> Sequence[Finding]:
     """Returns the findings that touch a node. Ignores the user's settings: code still fails if its rule is off."""
     findings = advised_findings(context.attribute, RULES, Settings())
-    # The attribute's whole value gets all findings, because a multiline value is underlined at the attribute's name.
+    # A node without a consumer is the attribute's whole value, and gets all findings.
+    # Comparing spans would miss some, because a finding about a multiline value may underline the attribute's name.
     if not context.consumer:
         return findings
     return [finding for finding in findings if finding.span.touches(context.span())]
