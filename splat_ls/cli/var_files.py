@@ -14,10 +14,9 @@ from splat_ls.sources.file_names import module_folder
 
 
 def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str]) -> None:
-    """Warns about each name in `var-files` that exists in none of the modules that use the settings file.
+    """Warns about each file that the `var-files` setting lists, if no module with that setting has the file.
 
-    This only applies to a settings file whose whole folder is covered by `paths`.
-    In a partial check, the listed file might exist in a module that the run skips.
+    A settings file is skipped unless `paths` cover its whole folder, because an unchecked module may have the var file.
     """
     folders = [os.path.abspath(path) for path in paths if os.path.isdir(path)]
     for settings_file, modules in _modules_by_settings_file(linter, files).items():

@@ -75,8 +75,9 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
-        # Try `_one_object`, except when an operand is null. If `upper(rule.value.name)` fails for null, `rule.value`
-        # does have a `name`. So the `dynamic` block already iterates over the right elements.
+        # Suspect a `dynamic` block that iterates over the attributes of one object, and so has the wrong elements.
+        # A null only suggests that mistake if a step such as `.name` fails. If `upper` fails for a null
+        # `rule.value.name`, the element does have a `name`, so the element is right.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected

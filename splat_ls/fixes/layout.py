@@ -37,8 +37,7 @@ def formatted(text: str, margin: str = "") -> str:
             line_start = text.rfind("\n", 0, line[0].start) + 1
             edits.append(TextEdit(Span(line_start, line[0].start), margin + "  " * level))
         for first, second in pairwise(line):
-            # Remove the space between a keyword and a bracket. `tofu fmt` treats keywords like other names, so it
-            # writes `in(a)` and `if[a]`. The only exception is `in [a]`.
+            # Write `in(a)`, `if(a)` and `if[a]` without a space, as `tofu fmt` does. `in [a]` keeps its space.
             if (first.text, second.text) in (("in", "("), ("if", "("), ("if", "[")):
                 edits.append(TextEdit(Span(first.end, second.start), ""))
     text = apply_edits(text, edits)

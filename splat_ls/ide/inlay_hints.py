@@ -49,8 +49,8 @@ def _label(root: NodeContext) -> str | None:
     """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
     if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
         return None
-    # A conditional here usually just turns the block on or off, so its value is of no interest:
-    # `for_each = var.on ? [1] : []`.
+    # Show no hint for a conditional in the `for_each` of a `dynamic` block.
+    # Such a conditional usually just turns the block on or off: `for_each = var.on ? [1] : []`.
     if root.is_dynamic_for_each and isinstance(root.node, Conditional):
         return None
     for_any_caller = common_value(root)

@@ -8,7 +8,7 @@ Several searches run, the most reliable first. Each row has a search, a wrong re
     an unused loop variable                  `p.id`                  `o.id`
     a forgotten name                         `data.aws_ami.id`       `data.aws_ami.base.id`
     the only block of that type              `aws_vpc.orders`        `aws_vpc.main`
-    the same words, more or less             `module.report_queue`   `module.nightly_report_queue`
+    added, dropped or reordered words        `module.report_queue`   `module.nightly_report_queue`
 """
 
 from __future__ import annotations
@@ -37,7 +37,10 @@ class Correction(Record):
     code: str
     length: int
     is_evident: bool = False
-    """Whether the reference is almost surely a mistake, even if a generated file adds declarations to the module."""
+    """Whether the author almost surely meant `code`.
+
+    If so, the reference is reported even in a module where generated files may declare more names.
+    """
 
 
 def slips(undeclared: Undeclared) -> list[list[Correction]]:
@@ -107,7 +110,7 @@ def _with_other_prefix(names: tuple[str, ...], module: Module) -> Iterator[Corre
 def _iteration_names(undeclared: Undeclared) -> list[Correction]:
     """Returns the iterators or loop variables that the reference is evidently meant to read.
 
-    They come before the module's names, because people often write the collection's name for its element.
+    These corrections rank first, because people often write a collection's name when they mean its element.
     For example, `[for host in var.hosts : hosts.id]` means `host.id`, not `var.hosts.id`.
     """
     root, *steps = undeclared.reference.names

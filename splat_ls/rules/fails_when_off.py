@@ -27,12 +27,12 @@ class FailsWhenOff(Rule):
 
         aws_iam_role.audit[0].name              # use `one(aws_iam_role.audit[*].name)`
 
-    The values tried are `true` and `false`, an empty default, and any text for a string that's null or `""` by
-    default. Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
+    The rule tries `true`, `false`, and a null or empty default. For a string with such a default, it also tries some
+    text. Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
 
     It's a hint, because today's plans work. If others call your module, set `fails-when-off = "warning"`.
 
-    `fix --unsafe` then makes the same changes as for `fails-by-default`.
+    With that setting, `fix --unsafe` makes the same changes as for `fails-by-default`.
     """
 
     code = "fails-when-off"

@@ -21,8 +21,8 @@ def widened(value: Value, peers: Value, *, may_coerce: bool = False) -> Value:
     `peers` is the join of all values being unified, including `value`.
 
     Unification usually picks the most general type. `may_coerce` means that the engine may pick a narrower type
-    instead, which happens inside collections of different kinds. Coercion can drop attributes, and it turns `"1"` into
-    a number in `true ? ["1"] : toset([2])`.
+    instead. That happens to members when their collections differ in kind, such as a tuple and a set.
+    For example, `true ? ["1"] : toset([2])` turns `"1"` into a number. Coercion can also drop an object's attributes.
     """
     if not value.type.kinds or _has_type_of(value, peers):
         return value
@@ -98,7 +98,7 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
             # because that member may turn out to be a duplicate.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
-    # Set `untyped` on the element type, because an empty collection may have no element type.
+    # `untyped=True` says that the engine may give the elements no type at all, as it does for the empty `tolist([])`.
     type_ = one_of(kinds, replace(element_type, untyped=True))
     return replace(result, type=replace(type_, untyped=value.type.untyped))
 

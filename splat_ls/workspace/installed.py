@@ -77,7 +77,10 @@ class Manifests:
         return any(PurePath(folder).is_relative_to(root) for root in self._damaged)
 
     def installation(self, folder: str) -> Installation:
-        """Returns the installed modules for a folder. `init` may have run in that folder, or in a caller above it."""
+        """Returns the installed modules for `folder`.
+
+        `init` may have run in `folder` itself, or in a parent folder whose module calls `folder`, directly or not.
+        """
         if folder not in self._installations:
             self._installations[folder] = self._find(folder)
         return self._installations[folder]
