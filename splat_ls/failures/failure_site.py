@@ -105,7 +105,10 @@ class FailureSite(Record):
 
     @property
     def operand_block(self) -> Declaration | None:
-        """The block that the operand uses as a whole, such as `web` in `one(web).id` or `element(web, 0)`."""
+        """The block that the failing operand refers to as a whole, without picking an instance.
+
+        For example, that's `aws_instance.web` in `element(aws_instance.web, 0)`, and in `one(aws_instance.web).id`.
+        """
         node = unwrap(self.position[0].source) if self.step else self.context.expression
         match node:
             case Call(name="one", arguments=(instances,)):
@@ -114,7 +117,10 @@ class FailureSite(Record):
 
     @property
     def iterator(self) -> str | None:
-        """`each` or the iterator of a `dynamic` block, if the failing step directly follows it, as in `each.name`."""
+        """The name of the iterator directly before the failing step, such as "each" in `each.name`.
+
+        Only `each` and the iterators of `dynamic` blocks count, not the variables of a `for`.
+        """
         if not self.is_at_first_step:
             return None
         iteration = binding_iteration(self.context)
@@ -125,7 +131,10 @@ class FailureSite(Record):
 
     @property
     def always_fails(self) -> bool:
-        """Whether the failure happens in every instance of its block, also with the defaults."""
+        """Whether the failure stops a plan whenever the enclosing block has an instance.
+
+        The failure must also recur when the variables get their values from tfvars and defaults.
+        """
         return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.in_plan) is not None
 
     @property
@@ -134,7 +143,10 @@ class FailureSite(Record):
 
     @property
     def unfinished_name_end(self) -> RelOffset | None:
-        """The end of the unknown name, relative to its section, if the name is a prefix of an existing attribute."""
+        """The end of the failing step, if the author may still be typing its name. Relative to the section.
+
+        A name counts as unfinished if an existing attribute starts with it, such as `.na` for `.name`.
+        """
         if not isinstance(self.step, AttributeStep):
             return None
         if any(name.startswith(self.step.name) for name in attribute_names(self.failure.actual)):
@@ -142,7 +154,10 @@ class FailureSite(Record):
         return None
 
     def recurs_in(self, attribute: AttributeContext) -> Failure | None:
-        """Returns the failure of the same operand in another inference of the attribute."""
+        """Returns the failure of the same operation in `attribute`, or None if the operation doesn't fail there.
+
+        `attribute` is the same code evaluated with other values, such as `self.attribute.in_plan`.
+        """
         for failure in attribute.failures:
             if failure.operation == self.failure.operation:
                 return failure

@@ -54,7 +54,10 @@ class References(Record):
 
     @property
     def outcome(self) -> str | None:
-        """The message to show after an action with `Action.unresolved`, whose title couldn't count the references."""
+        """The message to show after the update, if the action was offered before its edits were computed.
+
+        The editor's menu couldn't show the counts from `title` in that case, so this message reports what's left.
+        """
         if not self.fixed:
             return f"No reference to `{self.address}` can be updated automatically."
         if self.fixed == self.total:
@@ -67,7 +70,7 @@ def reminder(address: str) -> str | None:
     """Returns what the author still has to do once the references to a block are updated."""
     if address.startswith(("data.", "ephemeral.")):
         return None  # Data sources and ephemeral resources have no state to move.
-    # The warning comes first, because editors may only show the first 50 characters.
+    # Start with the risk of destruction, because editors may only show the first 50 characters.
     return f"To avoid being destroyed, instances need `moved` blocks if the keys of `{address}` have changed."
 
 
@@ -154,7 +157,7 @@ def _repair(finding: Finding) -> Fix | None:
 
 
 def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[Finding]) -> Iterator[Fix | None]:
-    """Yields a fix for each reference to the whole block that has no finding, but was written for a list.
+    """Yields a fix for each reference to the whole block that has no finding, but treats the block as a list.
 
     Yields None instead if the reference needs the old order of the instances, and that order is unknown.
     """

@@ -29,14 +29,15 @@ def uses_in(
 ) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
-    A failure or wrong shape without a cause is yielded as its own cause, since it can cause findings in callers.
+    If a finding has no `cause`, its `as_cause` is used, which identifies the finding's own mistake. Such a mistake can
+    be a shared cause too, because it can make calls to this module fail.
     """
 
     def find(attribute: AttributeContext) -> list[Finding]:
         # Ignore the `Unchecked` result. It's reported when the attribute's file is checked.
         findings, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
-        # Also check without environments, as callers see the module. An ignore comment only hides findings in callers
-        # while the code at the comment fails, and that code may work with an environment such as `example.tfvars`.
+        # Also check without environments, because code that works with `example.tfvars` may still fail for a caller.
+        # That code has to count as a use. Otherwise, an ignore comment on it wouldn't hide the caller's finding.
         if attribute.module.has_environments:
             as_called, _ = check_guarded(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
             spans = {finding.span for finding in findings}

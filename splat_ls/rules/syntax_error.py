@@ -18,7 +18,7 @@ class InvalidSyntax(Rule):
     An argument that's set twice in one block is a syntax error too.
 
     Only `check` reports this rule. In an editor, terraform-ls or tofu-ls shows syntax errors.
-    If the broken code contains a splat, `check` names it on standard error instead, and always exits with 2.
+    Broken code that contains a splat gets a message on standard error, not a finding. `check` then always exits with 2.
 
     `fix` changes nothing, and prints a warning.
     """

@@ -22,7 +22,10 @@ def is_own_block(context: NodeContext, node: Expression) -> bool:
 
 
 def self_reference_keys(context: NodeContext) -> Iterator[str | None]:
-    """Yields the index of each reference in a node to the enclosing block: `[0]` for `x[0].id`, None for `x[*].id`."""
+    """Searches a node for references to its own block, and yields the instance key of each reference as code.
+
+    In the block `x`, this yields "[0]" for `x[0].id`. It yields None for a reference without a key, such as `x[*].id`.
+    """
     for node, inner in context.attribute.nodes(Traversal):
         if not context.contains(inner):
             continue

@@ -1,6 +1,8 @@
 """Renders the source and the steps of a traversal.
 
 "Bracket syntax" means `[*]` and `[0]`, as opposed to the legacy `.*` and `.0`.
+
+Replacing `.*` with `[*]` can change the meaning: `x.*.id[0]` is the first ID, but `x[*].id[0]` indexes each ID.
 """
 
 from __future__ import annotations

@@ -43,7 +43,10 @@ class ParseError(Record):
 
 
 def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[ParseError]:
-    """Yields the errors of a configuration or test file. `skip` has the starts of arguments to leave unparsed."""
+    """Yields the errors of a configuration or test file.
+
+    An argument's value isn't parsed if the argument starts at one of the offsets in `skip`.
+    """
     code = tree.text.strip()
     if "\r" in code and "\n" not in code:
         # Report CR line endings for the file as a whole. HCL sees a single line, so a comment at the top would hide all

@@ -30,7 +30,10 @@ class Explanation(Record):
     sentence: str = ""
     """A description with code in backticks. It may be empty."""
     equivalent: str | None = None
-    """Other code with the same meaning. For a mistake, this is the `for` that shows what a legacy splat really does."""
+    """Other code with the same meaning.
+
+    For a mistake, this is only set if a legacy splat is at fault. It's then the `for` that shows what the splat does.
+    """
     shape: Shape = field(default_factory=Shape)
     is_mistake: bool = False
     repair: str | None = None
@@ -91,8 +94,8 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
     if code is None:
         return None
     splat = parse_expression(code)
-    # A splat that fails isn't equivalent. For example, `hosts[*].disk[*].size` fails if only some disks are null, but
-    # its loop works.
+    # A splat that fails isn't equivalent. The splat of a list needs results of one type, but a `for` doesn't.
+    # For example, `hosts[*].disk[*].size` fails if one host has a `disk` object and another host's `disk` is null.
     if splat and context.value(splat).error:
         return None
     # Also reject a splat that fails in the plan, where an untyped source turns out to be a map.
@@ -102,7 +105,7 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
 
 
 def _assumptions(loop: NodeContext, splat: str) -> list[str]:
-    """Returns what the splat of a `for` assumes about sources without a type, such as "`var.jobs` is a list".
+    """Returns what must be true of untyped sources for `splat` to equal `loop`, such as "`var.jobs` is a list".
 
     A `for` accepts both lists and maps, but `var.jobs[*].id` needs a list, and `values(var.jobs)[*].id` needs a map.
     """

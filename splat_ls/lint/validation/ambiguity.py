@@ -45,7 +45,7 @@ def has_other_reading(before: NodeContext, after: NodeContext) -> bool:
 
 
 def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix turns a traversal into a collection, although some use doesn't require a collection.
+    """Returns whether a fix turns a traversal into a collection, although not all of its uses need a collection.
 
     For example, `x.id` becomes `x[*].id`, but the author may have forgotten the key of one instance instead.
     """
@@ -89,7 +89,7 @@ def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _is_one_of_results(use: NodeContext) -> bool:
-    """Returns whether `use` is an operand of a conditional or `try`, which return their results unchanged."""
+    """Returns whether `use` is an operand of a conditional or `try`. Both pass on the operand that they pick."""
     return isinstance(use.consumer, Conditional) or use.consuming_function == "try"
 
 
