@@ -30,7 +30,10 @@ class Links:
         linked = {real for path, real in self.targets.items() if os.path.dirname(path) != os.path.dirname(real)}
         modules = {os.path.dirname(path) for path in files if path not in linked}
         self.files = [path for path in files if os.path.dirname(path) in modules]
-        """The files to check. A folder that only holds the targets of links isn't a module, so it's left out."""
+        """The files to check.
+
+        A folder is left out if all of its files are linked from other folders. It holds shared code, not a module.
+        """
         self._links: dict[str, list[str]] = {}  # Maps a real path to the `files` that resolve to it.
         for path in self.files:
             self._links.setdefault(self.targets[path], []).append(path)
@@ -79,9 +82,9 @@ class Links:
             yield replace(report, finding=replace(report.finding, fixes=common))
 
     def _portable(self, path: str, reports: list[Report]) -> list[Report]:
-        """Returns the reports of a file. If a module outside the run may share the file, its fixes must be portable.
+        """Returns `reports` with portable fixes if a module outside the run may share the file, or else unchanged.
 
-        A portable fix is right in any module. See `workspace/links.py`.
+        A portable fix is right in any module. If a finding has none, its fixes become `MANUAL`.
         """
         findings = [report.finding for report in reports]
         if not any(finding.best_fix for finding in findings) or path not in self._shared_outside:

@@ -20,7 +20,7 @@ from splat_ls.value.value import Tristate
 
 
 def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
-    """Yields the candidates for a failure in a called module, where a value is null or empty, or has no instance."""
+    """Yields the candidates for a called module that fails because of a null, an empty value or a missing instance."""
     context = site.context
     null = failing_null(site)
     if reference := missing_instance(site):
@@ -44,7 +44,8 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     if context.is_in_string or refuses_null(context):
         return
     is_optional = is_switch(context.module, reference.block)
-    # The splat replaces the instance key. A reference to a block with `enabled` has no key to replace.
+    # `every` has `[*]` instead of the instance key: `x[0].id` becomes `x[*].id`.
+    # A block with `enabled` is read as `x.id`, so there's no key to skip.
     key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1
     every = f"{reference.block_code}[*]{reference.steps_code(skip=key_length)}"
     if is_optional and context.is_alone_in_brackets:
@@ -132,8 +133,8 @@ def null_splat_fix(splat: Splat) -> Fix | None:
         case (IndexStep(), *_):
             # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
             return None
-    # Replace only the source, and keep the legacy splat.
-    # The last step of `var.disks.*.size[*]` applies to the whole list. After `[*]`, it would apply to each element.
+    # Here, a step applies to the whole result of a legacy splat, like the `[*]` in `var.disks.*.size[*]`.
+    # Replace only the source. If `.*` became `[*]`, that step would apply to each element instead.
     return proven(replace_node(splat.context, source, splat.site.source))
 
 

@@ -52,7 +52,7 @@ class KeyList(Record):
 
     @property
     def code(self) -> str:
-        """The code of the list, in a form that an index can follow."""
+        """The code of the list. It has parentheses where needed, so that an index such as `[0]` can be appended."""
         code = one_line(before_splat(self.source.expression, self.source.source_text))
         return f"({self.switch} ? {code} : [])" if self.switch else code
 
@@ -60,7 +60,7 @@ class KeyList(Record):
     def key_steps(self) -> str | None:
         """The steps from an element to its key: `.name` for `{ for o in list : o.name => … }`.
 
-        None if the key takes more than steps, as `lower(o.name)` does, or if a filter skips elements.
+        None for any other kind of key, such as `lower(o.name)`. Also None if the loop's `if` reads a loop variable.
         """
         if self.loop is None:
             return ""
@@ -85,7 +85,10 @@ def key_source(module: Module, block: Declaration) -> NodeContext | None:
 
 
 def key_list(module: Module, block: Declaration) -> KeyList | None:
-    """Returns the list in `toset(list)` or `{ for o in list : o.name => … }`, also in `on ? … : {}`."""
+    """Returns the list that a block's keys come from, if there is one.
+
+    The `for_each` must be like `toset(list)` or `{ for o in list : o.name => … }`. Either may be inside `on ? … : {}`.
+    """
     context = key_source(module, block)
     if context is None:
         return None
@@ -153,7 +156,7 @@ def is_used_as_number(use: NodeContext) -> bool:
 
 
 def numeric_key_uses(for_each: NodeContext) -> list[NodeContext]:
-    """Returns each `each.key` that the block of a `for_each` uses as a number."""
+    """Returns the places where `each.key` is used as a number, in the block that has this `for_each`."""
     return [step.parent for step in key_steps(for_each) if is_used_as_number(step.parent)]
 
 
@@ -163,7 +166,8 @@ def shows_order(context: NodeContext) -> bool:
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
         if use.consuming_function == "zipmap" and not _is_paired(use):
-            # `zipmap(keys(x), ids)` needs `ids` sorted by key, so the original order doesn't matter.
+            # In `zipmap(keys(x), ids)`, `keys(x)` is sorted by key, so `ids` must be too.
+            # The order that `ids` had with `count` doesn't matter.
             continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             # An argument that's a set, such as `vpc_security_group_ids`, discards the order.

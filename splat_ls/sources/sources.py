@@ -85,7 +85,7 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def variable_files(self) -> Mapping[str, Tree]:
-        """The files that declare or may override variables, or set them for every plan, by path."""
+        """The files with `variable` blocks, the override files, and the tfvars files that every plan loads, by path."""
         variables = [address for address in self.index.addresses if address.startswith("var.")]
         declaring = {written.path for address in variables for written in self.index.written(address)}
         trees = self.index.trees.items()
@@ -125,7 +125,10 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def children(self) -> Mapping[str, M_co]:
-        """The child modules, by call name. Leaves out a child that calls this module back or has unreadable blocks."""
+        """The child modules, by call name.
+
+        Recursive calls are left out. So is a child whose blocks can't all be read.
+        """
         # Detect recursion by configuration files only, because unrelated modules can share a tfvars file.
         own_files = set(filter(is_module_file, self.index.trees))
         return {

@@ -92,7 +92,10 @@ class _Loop(Record, dict=True):
         return value_noun(self.body) == "value" and not self.part(self.node.body) and not _body_code(self)
 
     def path_to(self, node: Expression) -> str | None:
-        """Returns the steps from the value variable `o` to `node`: ".id" for `o.id`, "" for `o`, and otherwise None."""
+        """Returns the steps that `node` applies to the loop's value variable, or None for other code.
+
+        In `for o in x`, the node `o.id` gives ".id", and `o` gives "".
+        """
         path = steps_from(unwrap(node), self.node, self.context.source_text)
         if path == "[*]":
             return None  # `o[*]` wraps the element, and reads no part of it.
@@ -235,7 +238,7 @@ def _subset(loop: _Loop, condition: Expression, noun: str) -> str:
 
 
 def _map_value(loop: _Loop) -> str:
-    """Describes the body of a loop whose element has just been named: ``its `id` ``, `an object`."""
+    """Describes a loop's body, to complete "A map from each host to …": ``its `id` `` or `an object`."""
     body = loop.node.body
     if loop.path_to(body) == "":
         return f"that {loop.own_noun}"
@@ -325,7 +328,10 @@ def _nested_loops(context: NodeContext, through: str | None = None) -> list[_Loo
 
 
 def _body_code(loop: _Loop) -> str | None:
-    """Returns a body that's short enough to quote. None for an object, whose attributes the hover's type lists."""
+    """Returns the code of the loop's body, or None if it's too long to quote.
+
+    An object literal also gives None, because the hover already shows its attributes in the type.
+    """
     if isinstance(loop.body.node, Object):
         return None
     # Allow longer code if the body's type is unknown, because the only alternative is to call it "a value".
