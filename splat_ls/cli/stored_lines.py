@@ -49,7 +49,7 @@ class StoredLines:
         counts = Counter(tokens)
         for text, (*complete, last) in self._cut.items():
             # A truncated `text` matches if all tokens of `text` are in `line`.
-            # Truncating `line` and comparing the two wouldn't work, because a rewritten line is cut at another token.
-            # `last` may be cut in half, so it only has to be a prefix of a token.
+            # `line` isn't truncated, because rewriting can change which tokens fit into `_MAX_TEXT` characters.
+            # The `last` token of `text` may be incomplete, so it only has to be a prefix of a token in `line`.
             if any(token.startswith(last) for token in counts) and Counter(complete) <= counts:
                 yield text

@@ -3,8 +3,8 @@
 Findings end up in logs and pull requests. So messages and fixes must leave out sensitive values, and all strings and
 keys from tfvars files. Code that puts a value into a message asks here first, and all fixes pass through `may_write`.
 
-In a plan, all text in an attribute's values counts as private if the attribute reads a variable from tfvars. Marking
-only the values from tfvars would be less safe, because a mark could get lost in a loop or function.
+If an attribute reads a variable that a tfvars file sets, all text in the attribute's planned values counts as private.
+Tracking each string from tfvars would be less safe, because a loop or function could lose track of one.
 """
 
 from __future__ import annotations
@@ -53,7 +53,10 @@ def may_write(original: str, replacement: str, attribute: AttributeContext) -> b
 
 
 def place_in_type(entry: NodeContext) -> str:
-    """Returns the path of a tfvars entry, using only names from the variable's type: `var.hosts[*].port`."""
+    """Returns the path of a tfvars entry without revealing its keys, such as `var.hosts[*].port`.
+
+    The path only names the attributes that the variable's type declares. Any other key or index becomes `[*]`.
+    """
     place = entry.attribute.child_variable
     type_ = entry.module.value(place).type
     for parent, child in pairwise((*entry.parents, entry.node)):

@@ -28,7 +28,8 @@ def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix |
 def with_same_types(list_side: NodeContext, operator: str, tuple_side: NodeContext) -> Fix | None:
     """Returns the fix for comparing a list with a tuple. It adds `tolist` to the tuple, or tests the list's length."""
     if tuple_side.value().length == 0:
-        # Compare the length with 0. `tolist([])` has no element type, so it doesn't equal an empty list of strings.
+        # Write `x == []` as `length(x) == 0`.
+        # `x == tolist([])` would be false even for an empty list of strings, because the element types differ.
         return replace_node(list_side.parent, f"{_length(list_side)} {operator} 0")
     element = list_side.value().type.element
     items = tuple_side.value().type.items or ()

@@ -60,7 +60,7 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         if site.is_typo and not is_other_short_word(site.failure.actual, site.name):
             yield proven(fix)
         else:
-            # The fix is manual if the two names may mean different things.
+            # Without `proven`, the fix stays manual, because the two names may mean different things.
             # Examples are `member` and `members`, or `uid` and `gid`.
             yield fix
     elif site.iterator:
@@ -70,8 +70,8 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
 def _with_value(site: FailureSite) -> Fix | None:
     """Returns the fix that writes `disk.size` as `disk.value.size`, where `disk` is an iterator or `each`.
 
-    If the element's type is unknown, validation accepts any name after `value`.
-    So this function has to recognize a `value` that's unfinished, misplaced or misspelled.
+    Inserting `.value` is wrong if the author has already tried to write it, as in `disk.val`.
+    This function has to detect that, because validation accepts `disk.value.val` for an element of unknown type.
     """
     context = site.context
     node, _ = site.position
@@ -143,7 +143,8 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
     element = site.failure.actual.each
-    # The splat is a manual fix if the elements are maps that may lack the key, because validation accepts any key.
+    # Adding a splat is a manual fix if the elements are maps that may lack the key `site.name`.
+    # Validation can't catch a wrong key, because a map's type allows any key.
     # For a `list(map(string))`, `var.tags.keys` probably doesn't mean `var.tags[*].keys`.
     may_lack_name = element.type.kind is Kind.MAP and site.name not in (element.names or ())
     proven_if_known = manual if may_lack_name else proven

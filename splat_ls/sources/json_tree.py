@@ -79,7 +79,10 @@ def _entries(text: str) -> Iterator[tuple[Offset, Attribute]]:
 
 
 def key_span(text: str, keys: Sequence[str]) -> Span:
-    """Finds a nested key by searching `text` for each of `keys` in turn. Returns the span of the last key found."""
+    """Returns the span of a nested key. `keys` is the path to the key, such as `["variable", "region"]`.
+
+    This is a plain text search for one key after another. A key that isn't found is skipped.
+    """
     span = Span(0, 0)
     for key in map(json.dumps, keys):
         start = text.find(f"{key}:", span.end)
@@ -178,9 +181,9 @@ class _JsonAttribute(Attribute):
 
 
 def _placed(string: Expression, start: RelOffset, end: RelOffset) -> Expression:
-    """Sets the span of a plain string's nodes to the span of its JSON token.
+    """Gives a parsed string the span of its JSON token, if the string is only literal text.
 
-    Other templates are returned unchanged, because JSON escapes shift the offsets of their parts.
+    A string such as `"web-${var.zone}"` is returned unchanged, because JSON escapes may shift the offsets of its parts.
     """
     match string:
         case nodes.Template(parts=() | (nodes.Literal(),) as parts):

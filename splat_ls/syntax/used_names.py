@@ -24,7 +24,7 @@ from splat_ls.text.span import Span
 
 
 class Reference(Record):
-    """A use of any name but a loop variable, with the steps after the name: `var.hosts[0].name`."""
+    """A name and the steps after it, such as `var.hosts[0].name`. Uses of loop variables don't count as references."""
 
     root: Variable
     steps: Sequence[Step]

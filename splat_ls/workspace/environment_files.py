@@ -62,6 +62,6 @@ def _listing(folder: str) -> tuple[list[str], list[str]]:
             files = [entry.path for entry in visible if entry.is_file()]
             subfolders = [entry.path for entry in visible if entry.is_dir(follow_symlinks=False)]
     except (OSError, ValueError):
-        # Treat the folder as empty: it may only exist in the editor. `walk` reports the folders that can't be listed.
+        # Treat an unreadable folder as empty. For example, the folder of an unsaved file may not exist on disk yet.
         return [], []
     return files, subfolders

@@ -29,7 +29,10 @@ class CallStep(Record):
         return self.block.labels[0]
 
     def called_by(self, caller: Module, unknown: str | None = None, only: Entries | None = None) -> Module:
-        """Like `Module.called`, but never None. Some variant of `caller` must have resolved this call before."""
+        """Returns the child module with the arguments of this call. For `unknown` and `only`, see `Module.called`.
+
+        Only use this if `Module.called` has already found the child, for `caller` or another variant of `caller`.
+        """
         called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)
         assert called  # Variants only differ in their values.
         return called
@@ -51,7 +54,8 @@ class ChildAttribute(Record):
     def address(self) -> str:
         """The address of the attribute's declaration, prefixed with the calls: `module.inner.local.id`."""
         path = "".join(f"module.{call.name}." for call in self.calls)
-        return path + (owner_address(self.placed) or self.placed.blocks[0].type)  # `check` has no address.
+        # For a block without an address, such as `check`, use the block's type.
+        return path + (owner_address(self.placed) or self.placed.blocks[0].type)
 
     @property
     def in_called_module(self) -> ChildAttribute:
@@ -66,7 +70,7 @@ class ChildAttribute(Record):
         return FailingCode.of(tuple(call.name for call in self.calls), self.placed, node)
 
     def for_any_caller(self, module: Module) -> AttributeContext:
-        """Returns the attribute without the arguments of any call. `module` is the outermost caller."""
+        """Returns the attribute in a context where variables only have types. `module` is the outermost caller."""
         for call in self.calls:
             child = module.child(call.name)
             assert child  # The path has been followed before.
@@ -74,7 +78,10 @@ class ChildAttribute(Record):
         return AttributeContext(module, self.placed)
 
     def evaluated_from(self, module: Module) -> AttributeContext:
-        """Returns the attribute with the arguments of the calls. `module` is a variant of the outermost caller."""
+        """Returns the attribute in a context where variables have the values that `calls` pass down.
+
+        `module` is a variant of the outermost caller.
+        """
         for call in self.calls:
             module = call.called_by(module)
         return AttributeContext(module, self.placed)

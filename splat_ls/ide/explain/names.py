@@ -34,8 +34,8 @@ def explain_expression(context: NodeContext) -> Explanation | None:
 def explain_attribute(attribute: AttributeContext) -> Explanation | None:
     """Explains the name left of an `=`.
 
-    `count`, `for_each` and locals are described in words. Other arguments only get their values. A local whose value is
-    a literal gets no explanation.
+    `count`, `for_each` and locals are described in words. For other arguments, the explanation only shows the values.
+    Returns None for a local whose value is a literal.
     """
     placed = attribute.placed
     block = placed.blocks[-1]
@@ -66,7 +66,10 @@ def _explain_loop_variable(context: NodeContext, name: str) -> Explanation | Non
 
 
 def _explain_reference(context: NodeContext, reference: Traversal) -> Explanation | None:
-    """Explains `subnet.zone`, `each.value`, `disk.value.size` or `local.subnets`. Other references only get values."""
+    """Explains a reference to a loop variable, an iterator or a local: `subnet.zone`, `each.value`, `local.subnets`.
+
+    For other references, the explanation shows the values without describing them.
+    """
     if context.value().error:
         return None
     iteration = binding_iteration(context)
@@ -85,7 +88,7 @@ def _explain_iterator(context: NodeContext, reference: Traversal, for_each: Node
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and not ends_up_secret(context) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
-    # A conditional like `on ? toset(…) : []` has several possible kinds, so `is_set` is false for it.
+    # Unlike `is_set`, `may_be_set` is also true if only one branch is a set, as in `on ? toset(…) : []`.
     may_be_set = Kind.SET in for_each.value().type.kinds
     if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):
         return Explanation(sentence, shape=shape_of(context))

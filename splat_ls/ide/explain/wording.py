@@ -31,7 +31,7 @@ class Elements(Record):
     count: int | None = None
     """None if the number of elements is unknown or secret."""
     is_switch: bool = False
-    """Whether the collection is a block that has one instance or none."""
+    """Whether the collection is a block that's turned on or off, as with `count = var.on ? 1 : 0`."""
 
     @property
     def each(self) -> str:
@@ -95,7 +95,7 @@ def key_noun(source: Value, name: str | None = None) -> str:
         return "value"
     if source.is_sequence and Kind.SET not in source.type.kinds:
         return "position"
-    # If the source's type doesn't decide, go by the variable's name: `for i, host in var.untyped`.
+    # If the source may be a list or a map, go by the variable's name. The `i` in `for i, host in …` suggests an index.
     if not source.is_map and name in COUNTERS:
         return "index"
     return "key"
