@@ -21,7 +21,6 @@ from splat_ls.functions.signatures import FUNCTIONS
 from splat_ls.intent.typos import attribute_names, is_misspelling, names_with_same_words, similar_names
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_names
-from splat_ls.schemas.table import provider_name, table_majors
 from splat_ls.semantic.references import blocks_of_type
 from splat_ls.semantic.undeclared import BUILT_IN_ROOTS, MISTAKEN_PREFIXES, PREFIXES, Undeclared
 from splat_ls.sources.declaration import VALUES, owner_address
@@ -54,7 +53,7 @@ def slips(undeclared: Undeclared) -> list[list[Correction]]:
     # One undeclared name can have hundreds of uses, for example if its declaration is generated later.
     prefixed, similar = module.cached((slips, names), partial(_near_addresses, names, module)) or ([], [])
     searches = [_iteration_names(undeclared), prefixed, [*_similar_roots(undeclared), *similar]]
-    if undeclared.reference.loops and not _may_be_address(undeclared):
+    if undeclared.is_bare_word:
         searches.append([Correction(name, length=1, is_evident=True) for name in _unused_loop_variables(undeclared)])
     return [_without_cycles(found, undeclared) for found in searches]
 
@@ -70,7 +69,7 @@ def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
     if siblings and kind not in PREFIXES:
         if _is_attribute_of(siblings[0].code, undeclared):
             yield [Correction(f"{sibling.code}.{written}", length) for sibling in siblings]
-        elif len(siblings) == 1:
+        elif len(of_kind) == 1:
             yield siblings
     by_name = {sibling.code.rpartition(".")[2]: sibling for sibling in siblings}
     yield [by_name[name] for name in names_with_same_words(written, by_name)]
@@ -127,17 +126,11 @@ def _similar_roots(undeclared: Undeclared) -> list[Correction]:
     root = undeclared.names[0]
     if root in PREFIXES:
         return []
-    return [Correction(name, length=1, is_evident=True) for name in similar_names(root, _roots_in_scope(undeclared))]
-
-
-def _may_be_address(undeclared: Undeclared) -> bool:
-    """Returns whether a reference starts with a prefix or a type of resource: `aws_vpc.a`, but not `old_host.id`."""
-    root = undeclared.names[0]
-    if undeclared.is_bare_word:
-        return False
-    if root in (*PREFIXES, *MISTAKEN_PREFIXES, "terraform_data"):
-        return True
-    return bool(table_majors(provider_name(root)) or blocks_of_type(undeclared.attribute.module, root))
+    roots = _roots_in_scope(undeclared)
+    if not undeclared.reference.steps:
+        # A built-in name is only valid with an attribute, as in `path.module`. So a shell's `${PATH}` isn't `path`.
+        roots.difference_update(BUILT_IN_ROOTS)
+    return [Correction(name, length=1, is_evident=True) for name in similar_names(root, roots)]
 
 
 def _roots_in_scope(undeclared: Undeclared) -> set[str]:
@@ -148,8 +141,10 @@ def _roots_in_scope(undeclared: Undeclared) -> set[str]:
 def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
     """Yields the variables that their loop never reads, innermost first: the `o` of `[for o in x : p.id]`."""
     for loop in reversed(undeclared.reference.loops):
-        # If the reference has steps, as in `p.id`, only suggest the value variable. A key has no attributes.
-        names = [loop.value_name] if undeclared.reference.steps else loop.names
+        # Many loops declare a key variable that they don't need. So only suggest the key for a word with the same
+        # first letter, such as `k` for `key`. A word with steps, such as `key.id`, can't mean a key.
+        may_mean_key = not undeclared.reference.steps and loop.names[0].startswith(undeclared.written[0])
+        names = loop.names if may_mean_key else [loop.value_name]
         for name in names:
             if name != "_" and not any(mentions(part, name) for part in children(loop)):
                 yield name

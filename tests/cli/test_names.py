@@ -52,7 +52,9 @@ def reading(value, name="result"):
         ("[for k, o in var.hosts : p.id]", "`p` isn't declared: use `o`"),
         ("{ for k, o in var.hosts : key => o }", "`key` isn't declared: use `k`"),
         ('[for o in var.hosts : "${o}-${i}"]', "`i` isn't declared"),
-        ("[for my_host in var.hosts : old_host.id]", "`old_host` isn't declared: use `my_host`"),
+        ("[for k, o in var.hosts : [o, team]]", "`team` isn't declared"),
+        ("[for my_host in var.hosts : my_hots.id]", "`my_hots` isn't declared: use `my_host`"),
+        ("paht.module", "`paht` isn't declared: use `path`"),
         ("True", "`True` isn't declared: use `true`"),
         ("core::uper(local.stage)", "There's no function `uper`: use `upper`"),
     ],
@@ -73,6 +75,8 @@ def test_a_slip_is_reported_in_any_folder(splat_ls, header, value, message):
         ("aws_iam_policy.arn", "`aws_iam_policy.arn` isn't declared: use `aws_iam_policy.main.arn`"),
         ("aws_iam_policy.policy.arn", "`aws_iam_policy.policy` isn't declared: use `aws_iam_policy.main`"),
         ("[for o in var.hosts : aws_vpc.main.id]", "`aws_vpc.main` isn't declared"),
+        ("[for o in var.hosts : acme_network.main.id]", "`acme_network.main` isn't declared"),
+        ('"${PATH}:/opt"', "`PATH` isn't declared"),
         ("[for o in o : o]", "`o` isn't declared"),
     ],
 )
@@ -138,6 +142,11 @@ def test_an_unreadable_file_may_declare_anything(splat_ls):
 
 def test_advice_never_makes_a_local_read_itself(splat_ls):
     assert found(splat_ls, WHOLE + "locals {\n  stage = lower(var.stage)\n}\n") == ["`var.stage` isn't declared"]
+
+
+def test_a_block_is_only_the_advice_if_no_other_has_its_type(splat_ls):
+    blocks = 'resource "x_y" "a" { peer = x_y.gone.id }\nresource "x_y" "b" { peer = x_y.a.id }\n'
+    assert found(splat_ls, WHOLE + blocks) == ["`x_y.gone` isn't declared"]
 
 
 def test_an_iterator_comes_before_a_variable(splat_ls):
