@@ -22,6 +22,7 @@ from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record, replace
 from splat_ls.text.span import Offset, RelOffset, Span
 
+_LINE_END: Final = re.compile(r"[ \t]*(?:\r?\n|#|//)")
 _CONFLICT: Final = re.compile(r"<{7}[^\r\n]*")
 
 
@@ -111,7 +112,7 @@ def _in_arguments(
         header = Span(block.start, block.body_start).shifted(section_start)
         reason = f"This block is nested more than {MAX_BLOCKS} levels deep"
         yield ParseError(ParseErrorKind.UNSUPPORTED, header, reason, header.start, may_hide_splat=True)
-    is_multiline = text.startswith(("\n", "\r\n"), section_start + block.body_start)
+    is_multiline = _LINE_END.match(text, section_start + block.body_start) is not None
     names = set()
     for offset, attribute in block.attributes:
         start = section_start + offset

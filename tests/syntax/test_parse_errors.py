@@ -35,6 +35,7 @@ def in_locals(value):
         (in_locals("a\n    $0? 1$0\n    : 0"), "Expected `name = value` or a block"),
         (in_locals("1\n  $0v$0 = 2"), "`v` is already set in this block"),
         ("locals {\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
+        ("locals { # b\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
         ("$0a {$0\n  b {\n    c = 1\n  c = 2\n}\nlocals {}\n", "This block isn't closed"),
         ("a {\n  $0b$0\n  }\n  c {\n  }\n  d = 1\n}\n", "Expected `name = value` or a block"),
         ("a {\n  # b {\n  $0}$0\n  c = 1\n}\n", "This `}` has no matching `{`"),
