@@ -13,7 +13,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import cached_property
 
+from splat_ls.sources.declaration import ARGUMENTS
 from splat_ls.syntax.items import Block, Section
+from splat_ls.syntax.literals import surely_parses
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.document import Document
 from splat_ls.text.record import Record
@@ -82,3 +84,16 @@ def read_error(tree: Tree) -> ReadError | None:
     else:
         offset, reason = section.block.start if section.block else 0, "This block isn't closed"
     return ReadError(reason, line=tree.document.line_at(tree.start_of[section] + offset) + 1)
+
+
+def declaration_error(tree: Tree) -> ReadError | None:
+    """Returns an error for the first value that doesn't parse and that other files may need, such as a local."""
+    for section, section_start in tree.start_of.items():
+        block = section.block
+        if block is None or section.is_broken:
+            continue  # `read_error` reports a broken section.
+        for start, attribute in block.attributes:
+            is_needed = block.type == "locals" or attribute.name in ARGUMENTS.get(block.type, ())
+            if is_needed and not surely_parses(attribute.text, attribute.value_start) and attribute.value is None:
+                return ReadError("Can't parse this value", line=tree.document.line_at(section_start + start) + 1)
+    return None

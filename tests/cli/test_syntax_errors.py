@@ -86,3 +86,13 @@ def test_an_argument_outside_of_any_block_gets_a_warning(splat_ls):
 def test_a_file_with_a_repeated_argument_is_read_in_full(splat_ls):
     ran = splat_ls("check -", 'output "a" {\n  value = 1\n  value = 2\n}\n')
     assert ran.out.endswith("1 finding in 1 file.\n")
+
+
+@pytest.mark.parametrize("file", ["variables.tf", "net/main.tf"])
+@pytest.mark.parametrize("declaration", [BROKEN, 'variable "a" {\n  type = list(object({ id = string })\n}\n'])
+def test_a_partial_check_names_a_broken_declaration(splat_ls, file, declaration):
+    splat_ls.write({"main.tf": 'module "net" { source = "./net" }', file: declaration})
+    ran = splat_ls("check main.tf")
+    assert (ran.status, ran.err) == (0, f"warning: {file}:2: Can't parse this value\n")
+    assert ran.out.endswith(UNREAD)
+    assert splat_ls("check").err == ""
