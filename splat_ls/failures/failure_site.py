@@ -131,9 +131,10 @@ class FailureSite(Record):
 
     @property
     def always_fails(self) -> bool:
-        """Whether the failure stops a plan whenever the enclosing block has an instance.
+        """True if both of these hold:
 
-        The failure must also recur when the variables get their values from tfvars and defaults.
+        - The failure stops every plan in which the enclosing block has an instance.
+        - The failure also happens with the values from tfvars and defaults.
         """
         return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.in_plan) is not None
 

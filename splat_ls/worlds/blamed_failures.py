@@ -145,8 +145,8 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
     """Returns the arguments that pass the result of a splat or `for` to a variable without an exact type.
 
-    Such a result may be empty, so a failure in a loop over its elements is uncertain. For these arguments, a type error
-    in such a loop is reported anyway (`Evidence.WRONG_TYPE`).
+    No declared type catches a wrong element there, so the mistake only shows where the child loops over the variable.
+    That failure is uncertain, because the result may be empty. For these arguments, a type error is reported anyway.
     """
     names = set()
     for placed in attributes_in(call):
