@@ -89,7 +89,7 @@ class Difference(Record):
 def innermost_difference(expected: Type, actual: Value) -> Difference | None:
     """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
 
-    The path names only the attributes that `expected` declares. A list index or map key after a name becomes `[*]`.
+    The attribute's path looks like `disks[*].size`. It only has names that `expected` declares, and no keys or indexes.
     """
     found = None
     path = ""

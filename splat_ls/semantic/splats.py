@@ -61,8 +61,8 @@ class Splat(Record, dict=True):
     def may_be_of_map(self) -> bool:
         """Whether the source may be meant as a map, rather than as a single object.
 
-        That requires a source that can have arbitrary keys, as in `merge(var.untyped, var.more)[*].id`.
-        If the source itself is known to have an `id`, then `[*].id` treats it as one object, and the result is False.
+        That requires a source whose keys aren't all known, as in `merge(var.a, var.b)[*].id` with untyped variables.
+        A source that has an `id` of its own doesn't count, because `[*].id` then reads that attribute.
         """
         source = self.source_value
         if not source.is_map or source.element is None or source.is_closed or source.resource_type:
@@ -99,7 +99,10 @@ def splats(context: NodeContext) -> tuple[Splat, ...]:
 
 
 def plain_splat(context: NodeContext) -> Splat | None:
-    """Returns a node's first splat if no step applies to its result. `x[*].id` qualifies, but `x.*.id[0]` doesn't."""
+    """Returns a node's first splat, if all steps after the star apply to each element.
+
+    `x[*].id` qualifies. `x.*.id[0]` doesn't, because the `[0]` applies to the whole list.
+    """
     found = splats(context)
     if found and not found[0].site.rest:
         return found[0]
