@@ -82,9 +82,11 @@ class Links:
             yield replace(report, finding=replace(report.finding, fixes=common))
 
     def _portable(self, path: str, reports: list[Report]) -> list[Report]:
-        """Returns `reports` with portable fixes if a module outside the run may share the file, or else unchanged.
+        """Returns `reports`, with fixes that can't break a module that shares the file but isn't checked in this run.
 
-        A portable fix is right in any module. If a finding has none, its fixes become `MANUAL`.
+        If there's such a module, a fix must be right whatever that module declares. For example, `aws_vpc.a.*.id[0]`
+        becomes `(aws_vpc.a[*].id)[0]`, because `aws_vpc.a[0].id` would fail if `aws_vpc.a` has no `count` there.
+        If a finding has no such fix, its fixes become `MANUAL`.
         """
         findings = [report.finding for report in reports]
         if not any(finding.best_fix for finding in findings) or path not in self._shared_outside:

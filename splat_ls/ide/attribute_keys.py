@@ -95,9 +95,8 @@ def _trace(context: NodeContext, path: ValuePath) -> _Results:
                 yield _Lookup(lookup.context, (ANY, *lookup.path)) if is_expanded else lookup
         case Traversal():
             inner = path_through(node.steps, path)
-            # Continue only if `inner` still ends in the wanted name, `path[-1]`.
-            # `path_through` drops that name if `path` reads an attribute of a splat's result, since a list has none.
-            # An example is the path `("zone",)` into `hosts[*].name`.
+            # Stop if `inner` has lost the wanted name, `path[-1]`. That happens in `(hosts[*].name).zone`, because a
+            # list has no `zone`. `inner` then ends in `name`, so going on would find the definition of `name` instead.
             if inner[-1] == path[-1]:
                 yield _Lookup(context.inside(node.source), inner)
         case Variable():

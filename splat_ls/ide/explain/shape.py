@@ -39,10 +39,7 @@ from splat_ls.value.value import Value
 
 
 class Shape(Record):
-    """The type and the values that an explanation shows. The values may have unknown parts.
-
-    This class has nothing to do with the "wrong shapes" that rules report.
-    """
+    """The type and the values that an explanation shows. The values may have unknown parts."""
 
     type: Outline | None = None
     value: Outline | None = None
@@ -225,7 +222,10 @@ def is_untyped(value: Value) -> bool:
 
 
 def _builds_map(context: NodeContext) -> bool:
-    """Returns whether a node builds its keys from data. The result is an object to the engine, but a map to people."""
+    """Returns whether a node builds its keys from data, like `{ for h in var.hosts : h.name => h.ip }`.
+
+    To the engine, the result is an object. But authors use it as a map, so its type is shown as `map(…)`.
+    """
     match context.node:
         case For(braces=True) | Call(name="zipmap"):
             return True

@@ -66,7 +66,7 @@ def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
                 # `format` usually inserts single values: `format("CN=%s", x[*].id)`.
                 return True
             case ObjectItem() as item if f"_{key_name(item)}".endswith(splat.each_code.replace(".", "_")):
-                # The key ends in the name that the splat reads (`id`, not `ids`): `{ subnet_id = x[*].id }`.
+                # In `{ subnet_id = x[*].id }`, the key suggests a single `id`. A list would be called `subnet_ids`.
                 return True
             case None if is_opaque(use) and not is_plural(use.placed.attribute.name):
                 # The argument has an unknown type, but a singular name: `password = x[*].result`.
