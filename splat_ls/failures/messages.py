@@ -151,8 +151,9 @@ def _describe_null(site: FailureSite) -> str:
     null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        # An operand with members usually "contains null". But `value` covers all instances and iterations at once.
-        # Its members may come from one instance, while the whole operand "is null" in the instance that fails.
+        # Say "contains null" for `["a", null]`, and "is null" if the whole operand is null.
+        # `value.members` alone can't tell which, because `value` is the join over all instances and iterations.
+        # For example, the join of `["a"]` and null has a member, but the operand "is null" where it fails.
         value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"

@@ -21,7 +21,7 @@ class Splat(Record, dict=True):
 
     @cached_property
     def source_value(self) -> Value:
-        """The value left of the star. For a nested splat, that's the join over the outer splat's elements."""
+        """The value left of the star. For the second star of `hosts[*].nics[*]`, that's the join of all `nics`."""
         if not self.site.outer and (inferred := self.context.attribute.inference.value_of(self.star)):
             return inferred
         return self.site.source_value(self.context.scope)
@@ -38,7 +38,8 @@ class Splat(Record, dict=True):
     def steps_code(self, start: int, end: int | None = None) -> str:
         """Returns the code of the steps `[start, end)` in bracket syntax: `.0` becomes `[0]`, and `.*` becomes `[*]`.
 
-        A `.*` is kept if `[*]` would change the meaning.
+        A `.*` is kept if `[*]` would change the meaning. For example, `x.*.id[0]` is the first ID of the list,
+        but `x[*].id[0]` applies the `[0]` to each ID.
         """
         return equivalent_steps(self.site.traversal, self.context.source_text, start, end)
 
@@ -59,10 +60,10 @@ class Splat(Record, dict=True):
 
     @property
     def may_be_of_map(self) -> bool:
-        """Whether the source may be meant as a map, rather than as a single object.
+        """Whether the source may be a map of several objects, rather than a single object.
 
-        That requires a source whose keys aren't all known, as in `merge(var.a, var.b)[*].id` with untyped variables.
-        A source that has an `id` of its own doesn't count, because `[*].id` then reads that attribute.
+        For example, in `merge(var.a, var.b)[*].id` with untyped variables, the source's keys are unknown. It could be
+        `{ web = { id = 1 } }` as well as `{ id = 1 }`. A source that's known to have the key `id` is a single object.
         """
         source = self.source_value
         if not source.is_map or source.element is None or source.is_closed or source.resource_type:

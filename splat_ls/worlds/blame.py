@@ -62,7 +62,7 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
         # 3. For a wrong shape, a changed argument that holds the failing value.
-        # It ranks above the bools of step 4, because a bool only makes a wrong shape reachable.
+        # It ranks above the bools of step 4, because a bool only turns on the code that reads the wrong value.
         yield from holding_the_value(changed)
     # 4. A changed bool. For example, `with_gateway = true` enables a block that indexes an empty default.
     yield from (name for name in changed if values[name].type.kind is Kind.BOOL)

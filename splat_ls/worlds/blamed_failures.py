@@ -145,8 +145,9 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
 def _splats_for_open_types(caller: Module, call: Block, child: Module) -> set[str]:
     """Returns the arguments that pass the result of a splat or `for` to a variable without an exact type.
 
-    No declared type catches a wrong element there, so the mistake only shows where the child loops over the variable.
-    That failure is uncertain, because the result may be empty. For these arguments, a type error is reported anyway.
+    For example, a variable of type `any` accepts the strings of `hosts = var.hosts[*].name`. The mistake only shows in
+    the child, at `[for host in var.hosts : host.ip]`. That failure is uncertain, because an empty list would work.
+    `_blame_failures` drops uncertain failures, except for type errors that one of these arguments causes.
     """
     names = set()
     for placed in attributes_in(call):
