@@ -142,7 +142,7 @@ def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
     """Yields the variables that their loop never reads, innermost first: the `o` of `[for o in x : p.id]`."""
     for loop in reversed(undeclared.reference.loops):
         # Many loops declare a key variable that they don't need. So only suggest the key for a word with the same
-        # first letter, such as `k` for `key`. A word with steps, such as `key.id`, can't mean a key.
+        # first letter, such as `k` for `key`. Don't suggest it for `key.id`: an index or a map key has no attributes.
         may_mean_key = not undeclared.reference.steps and loop.names[0].startswith(undeclared.written[0])
         names = loop.names if may_mean_key else [loop.value_name]
         for name in names:

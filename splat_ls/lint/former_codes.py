@@ -57,7 +57,8 @@ def overlapping_codes(violation: Violation) -> Iterator[str]:
     """Yields the codes of rules that could also report the failure of `violation`.
 
     Which rule reports a failure depends on how much splat-ls can infer, and any release can change that.
-    So ignore comments and baselines accept all of these codes.
+    For example, a `fails-by-default` finding moves to another rule once the types alone show the failure.
+    To keep a hidden finding hidden, ignore comments and baselines accept all of these codes.
     Settings don't, because turning off `fails-by-default` would then hide nearly every failure.
     """
     attribute = violation.context.attribute

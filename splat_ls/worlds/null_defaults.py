@@ -13,7 +13,7 @@ from splat_ls.value.value import Tristate
 def null_collection(site: FailureSite, attribute: AttributeContext) -> NodeContext | None:
     """Returns the null collection that causes a failure, such as `var.names` in `length(var.names)`."""
     if not site.context.value().is_null:
-        # Skip a failing value that isn't itself null. In `join(",", [var.name])`, only an element of the list is null.
+        # The collection itself must be null. `join(",", [var.name])` fails on a null element, which doesn't count.
         return None
     for _, reference in attribute.nodes(Traversal):
         if not site.context.contains(reference):

@@ -1,7 +1,8 @@
 """Lays out the values of an expression in several environments and instances, so that their differences show.
 
 A row has environment names, instance keys and a value: `dev, prod ["web"] = 2`. A `Listing` holds the rows of one
-environment, or of several with equal values. Each listing gets a share of the lines, and prefers rows that differ.
+environment, or of several with equal values. The listings share the table's lines evenly.
+If a listing has more rows than lines, the instances whose value differs between environments have priority.
 Long values wrap into any spare lines, and `difference.py` shortens the values that still don't fit.
 """
 
