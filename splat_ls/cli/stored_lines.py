@@ -48,8 +48,8 @@ class StoredLines:
         yield from self._whole.get(tuple(sorted(tokens)), ())
         counts = Counter(tokens)
         for text, (*complete, last) in self._cut.items():
-            # A truncated `text` matches if all tokens of `text` are in `line`.
-            # `line` isn't truncated, because rewriting can change which tokens fit into `_MAX_TEXT` characters.
+            # `text` is only the start of a long line, so it matches if all of its tokens are somewhere in `line`.
+            # Truncating `line` too wouldn't work: `x[*].a` is longer than `x.*.a`, so a fix moves the cut.
             # The `last` token of `text` may be incomplete, so it only has to be a prefix of a token in `line`.
             if any(token.startswith(last) for token in counts) and Counter(complete) <= counts:
                 yield text

@@ -60,8 +60,8 @@ def is_repaired_by(site: FailureSite, changed: NodeContext, code: str) -> bool:
 def would_parse_strings(actual: Value, expected: Type) -> bool:
     """Returns whether the innermost elements are strings where numbers or bools are expected.
 
-    A fix such as `max(x[*].name...)` would pass validation, because a string such as "1" converts to a number. But the
-    author hardly means to convert names.
+    Such a value should get no fix. For example, changing `max(x[*].name)` to `max(x[*].name...)` passes validation,
+    because the strings might be numeric, like "1". But the new code still fails for a real name, like "web".
     """
     while expected.element:
         expected = expected.element
@@ -92,9 +92,9 @@ def is_intended(site: FailureSite) -> bool:
     if any(_probes_type(guard) for guard in failure.guard):
         return True  # The author tests the type first: `can(v.name) ? v.name : v`.
 
-    # For a value without a declared type, excuse a missing attribute, unless the name is a typo.
-    # Also excuse code that tries several shapes, such as `try(v.name, v)`.
-    # Such a value is typically an object literal, and the author may be allowing for later changes to the literal.
+    # The author may be allowing for later edits to a value without a declared type, such as `user = { name = "a" }`.
+    # So excuse a missing attribute, as in `try(local.user.email, null)`, but not a typo such as `.nmae`.
+    # Also excuse code that tries several shapes of such a value, as in `try(v.name, v)`.
     allows_other_form = failure.kind is FailureKind.ATTRIBUTE or _has_other_reading(site.context)
     if allows_other_form and not _has_declared_type(site):
         if site.name and not failure.actual.has_schema and is_other_short_word(failure.actual, site.name):
@@ -118,7 +118,7 @@ def is_intended(site: FailureSite) -> bool:
 def _is_in_optional_block(site: FailureSite) -> bool:
     """Returns whether a failure is in a conditional block, and the condition seems related to the failing code.
 
-    The condition is related if it reads the same iterator as the failing code, or if the failure is an assertion.
+    The condition is related if it reads the same iterator as the failing code, or if that code fails on purpose.
     For example, a block with `for_each = each.value.kind == "disk" ? [1] : []` only reads `each.value.size` for disks.
     """
     iteration = binding_iteration(site.context)

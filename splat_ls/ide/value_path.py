@@ -47,7 +47,10 @@ def path_through(steps: Sequence[Step], path: ValuePath) -> ValuePath:
 
 
 def in_element(path: ValuePath) -> ValuePath:
-    """Takes a path within a list, and returns the path within an element. Empty if `path` starts with a name."""
+    """Takes a path within a list, and returns the path within an element: `(0, "size")` gives `("size",)`.
+
+    A list has no attributes, so a path that starts with a name gives the empty path, which matches nothing.
+    """
     if not path or isinstance(path[0], str):
         return ()
     return path if path[0] is Wildcard.FLATTEN else path[1:]

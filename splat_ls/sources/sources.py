@@ -85,7 +85,10 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def variable_files(self) -> Mapping[str, Tree]:
-        """The files with `variable` blocks, the override files, and the tfvars files that every plan loads, by path."""
+        """The files that can declare or set variables, by path. Editing one makes the server recheck tfvars files.
+
+        These are the files with `variable` blocks, the override files, and the tfvars files that every plan loads.
+        """
         variables = [address for address in self.index.addresses if address.startswith("var.")]
         declaring = {written.path for address in variables for written in self.index.written(address)}
         trees = self.index.trees.items()

@@ -12,7 +12,8 @@ from splat_ls.syntax.nodes import Call, Conditional, For, Object, Tuple, Variabl
 def element_origin(collection: NodeContext) -> str | None:
     """Returns a phrase that says where an element of `collection` comes from, such as "each element of `var.disks`".
 
-    The phrase explains a loop variable or `each.value`. Returns None if the origin's code can't be quoted.
+    The phrase explains a loop variable or `each.value`.
+    Returns None if the code that the phrase would quote is too long, or may contain a secret.
     """
     origin = _origin(collection)
     match origin.node:
