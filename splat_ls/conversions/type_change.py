@@ -136,7 +136,8 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
             yield result, change
     elif name == "one" and _may_be_splatted(result):
         # For an empty list, `one` returns a null of the element type. That type matters to a later splat: the engine
-        # refuses the splat of a null list, but turns an untyped null into `[]`. Other uses of the null are ignored.
+        # refuses the splat of a null list, but turns an untyped null into `[]`.
+        # So `one` only counts as an observer if its result may be the source of a splat, as in `one(x[*].disks)[*]`.
         yield "`one`"
     elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
         yield f"`{name}`"

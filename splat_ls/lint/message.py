@@ -26,6 +26,8 @@ class Message(Record):
     """Whether the failure depends on the arguments that this module passes to a child module.
 
     That's assumed if the code only fails in a plan, but none of this module's variables causes the failure.
+    Child modules only get their arguments in a plan. For example, `upper(module.net.x)` only fails there if the output
+    `x` returns an untyped variable, and the call sets that variable to `["a"]`.
     """
 
     def __str__(self) -> str:
