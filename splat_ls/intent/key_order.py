@@ -60,7 +60,9 @@ class KeyList(Record):
     def key_steps(self) -> str | None:
         """The steps from an element to its key: `.name` for `{ for o in list : o.name => … }`.
 
-        None for any other kind of key, such as `lower(o.name)`. Also None if the loop's `if` reads a loop variable.
+        Fixes use the steps to turn a position into a key: `x[0]` becomes `x[list[0].name]`.
+        None if the key isn't just steps, as in `lower(o.name)`. Also None with a filter such as `if o.enabled`, because
+        `list[0]` may then have no instance.
         """
         if self.loop is None:
             return ""
@@ -166,8 +168,8 @@ def shows_order(context: NodeContext) -> bool:
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
         if use.consuming_function == "zipmap" and not _is_paired(use):
-            # In `zipmap(keys(x), ids)`, `keys(x)` is sorted by key, so `ids` must be too.
-            # The order that `ids` had with `count` doesn't matter.
+            # `zipmap(keys(x), ids)` pairs the IDs with sorted keys, so `values(x)[*].id` is already in the right order.
+            # Restoring the order that `ids` had with `count` would pair the IDs with the wrong keys.
             continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             # An argument that's a set, such as `vpc_security_group_ids`, discards the order.

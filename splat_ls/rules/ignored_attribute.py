@@ -133,8 +133,10 @@ def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, m
     span = literal.span(item.key)
     rename = rename_key(literal, item, meant) if meant else None
     # Extra keys with the same name share a cause, so a list of objects that all have that key gets one finding.
-    # A typo has no shared cause, so each typo gets its own finding.
-    # The cause includes the attribute names of `type_`, because one variable can have several object types.
+    # One edit of the variable's type can add that key for all objects. A typo has no shared cause, because it has to be
+    # corrected in each object.
+    # `declared` tells the object types within one variable apart. For example, an extra `zone` in both `vm.disk` and
+    # `vm.nic` gets two findings.
     declared = type_.attributes or {}
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)
