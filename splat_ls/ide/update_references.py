@@ -56,7 +56,8 @@ class References(Record):
     def outcome(self) -> str | None:
         """The message to show after the update, if the action was offered before its edits were computed.
 
-        The editor's menu couldn't show the counts from `title` in that case, so this message reports what's left.
+        The menu then said "Update all references" instead of "Update 3 of 5 references". So this message has to tell
+        the author if some references weren't updated.
         """
         if not self.fixed:
             return f"No reference to `{self.address}` can be updated automatically."

@@ -87,7 +87,7 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
         return []
     # Sort the failures, because only the first of each group is reported: errors before warnings, then by address.
     by_address = sorted(failures, key=_address_if_unknown)
-    # `at_argument` only reports an error for a splat or `for` that's wrong for any input.
+    # `at_argument` uses the same test for the severity: an error if it's true, and a warning otherwise.
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
     for blamed in errors_first:

@@ -40,7 +40,7 @@ class TfvarsFile(Record):
 
 
 class Environments(Record, dict=True):
-    """The environments of a module between two edits."""
+    """A snapshot of a module's environments. `changed_since` compares it with the snapshot before an edit."""
 
     candidates: tuple[TfvarsFile, ...]
     """The tfvars files that may be environments."""
@@ -62,7 +62,7 @@ class Environments(Record, dict=True):
 
     @cached_property
     def checked(self) -> Mapping[str, Values]:
-        """The values of each of the `checked_files`, by file name. Unlike `files`, this accounts for the other files.
+        """The values of each of the `checked_files`, by file name, plus unknown values for what other files may add.
 
         Two files with no variable in common may be used together in one plan, like `common.tfvars` and `dev.tfvars`. So
         in the environment `dev.tfvars`, the variables that `common.tfvars` sets are unknown, and vice versa.

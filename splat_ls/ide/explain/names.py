@@ -88,7 +88,8 @@ def _explain_iterator(context: NodeContext, reference: Traversal, for_each: Node
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and not ends_up_secret(context) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
-    # Unlike `is_set`, `may_be_set` is also true if only one branch is a set, as in `on ? toset(…) : []`.
+    # `on ? toset(…) : []` may be a set or a tuple, so `is_set` is false. For instances, treat it as a set anyway,
+    # because a tuple can't create any. A `dynamic` block does accept a tuple, and its key is then a position.
     may_be_set = Kind.SET in for_each.value().type.kinds
     if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):
         return Explanation(sentence, shape=shape_of(context))
