@@ -244,7 +244,9 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
         case None:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
-            return False  # For a null `x`, `try(x[*].a, [])` and `try([for …], [])` both give `[]`.
+            # For a null `x`, `try(x[*].a, [])` and `try([for …], [])` both give `[]`. They'd still differ for a single
+            # value. So if the type of `x` is unknown, the conversion gets a remark such as "if it's a list".
+            return False
     return not source.is_collection or _may_be_untyped_null(source)
 
 

@@ -75,9 +75,9 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
-        # Suspect a `dynamic` block that iterates over the attributes of one object, and so has the wrong elements.
-        # A null only suggests that mistake if a step such as `.name` fails. If `upper` fails for a null
-        # `rule.value.name`, the element does have a `name`, so the element is right.
+        # Suspect a `dynamic "rule"` block whose `for_each` is one object, so that `rule.value` is each attribute.
+        # That can explain a step that fails on null: `rule.value.name` fails if one of those attributes is null.
+        # It can't explain other nulls. If `upper(rule.value.name)` gets null, `rule.value` has a `name`, as intended.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected
@@ -127,7 +127,8 @@ def _swapped_variables(source: NodeContext) -> Cause | None:
     if not any(_takes_key_for_element(site, loop, loop.key_name) for site in failure_sites(source.attribute)):
         return None
     if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
-        # The loop already uses the second variable as the element, as in `name.port`, so the order is intended.
+        # The order is intended if the loop applies a step to its second variable, which only works for an element.
+        # For example, swapping the variables of `[for name, host in x : [name.ip, host.port]]` would break `host.port`.
         return None
     message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
     return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)

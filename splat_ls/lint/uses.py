@@ -29,8 +29,8 @@ def uses_in(
 ) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
-    If a finding has no `cause`, its `as_cause` is used, which identifies the finding's own mistake. Such a mistake can
-    be a shared cause too, because it can make calls to this module fail.
+    A finding without a `cause` counts as a use of its `as_cause`. For example, if `var.hosts[*].nmae` also makes a call
+    to this module fail, the caller's finding has that cause. An ignore comment at `nmae` then hides both findings.
     """
 
     def find(attribute: AttributeContext) -> list[Finding]:
