@@ -1,7 +1,9 @@
 """Merges the findings in a file that share a cause. Each of those findings is called a *use* of the cause.
 
-Grouping comes last, after the findings of disabled rules are dropped. If one edit repairs the cause, that edit is
-validated once, for the use that's shown. Otherwise, the fixes of all uses are joined.
+Grouping comes last, after the findings of disabled rules are dropped.
+
+One use is chosen to stand for all, and its fix has to repair them all. That's either a single edit of the cause, or the
+combined edits of the uses.
 """
 
 from __future__ import annotations
@@ -50,9 +52,10 @@ def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
         first = replace(first, fixes=tuple(_joined(fix, other_fixes) for fix in first.fixes))
 
     severity = first.severity
+    # Take the highest severity. Otherwise, `--fail-level error` would miss an error that's merged into a warning.
     for other in others:
         if other.severity.reaches(severity):
-            severity = other.severity  # `--fail-level error` mustn't miss a use.
+            severity = other.severity
     other_files = [file for other in others for file in (*other.parts.files, *other.parts.other_files)]
     parts = first.parts.also_with(other_files)
     return start, replace(first, parts=parts, severity=severity, other_uses=tuple(others))

@@ -63,8 +63,8 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
         if all(error.kind is not ParseErrorKind.STRUCTURE for error in errors):
             yield from errors
             continue
-        # Report only the first error that can be the cause. A repeated argument is just a symptom: a missing `}` merges
-        # the arguments of two blocks.
+        # Report only the first broken value or structure. Errors of the other kinds are just symptoms.
+        # For example, a missing `}` merges two blocks, so an argument that both have seems to be set twice.
         first = next(error for error in errors if error.kind in (ParseErrorKind.VALUE, ParseErrorKind.STRUCTURE))
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
 

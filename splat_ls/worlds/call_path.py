@@ -29,8 +29,9 @@ class CallStep(Record):
         return self.block.labels[0]
 
     def called_by(self, caller: Module, unknown: str | None = None, only: Entries | None = None) -> Module:
-        """Returns the child module with the arguments of this call. For `unknown` and `only`, see `Module.called`.
+        """Returns the child module with the arguments of this call.
 
+        `unknown` names a variable to leave unknown. `only` reduces a list or map argument to some of its members.
         Only use this if `Module.called` has already found the child, for `caller` or another variant of `caller`.
         """
         called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)

@@ -92,7 +92,7 @@ def _enclosing(context: NodeContext, edits: Sequence[TextEdit]) -> NodeContext:
 def _omit_other_items(context: NodeContext) -> Iterator[TextEdit]:
     """Yields edits that shorten each long tuple, object, template or call around `context`.
 
-    The item that contains `context` is kept. See `_MAX_ITEMS` for the reason.
+    The item that contains `context` is kept. Dropping the others saves evaluating them again for each fix.
     """
     for parent, child in pairwise((*context.parents, context.node)):
         items = children(parent)
