@@ -94,7 +94,10 @@ def upstream(context: NodeContext) -> Iterator[NodeContext]:
 
 
 def local_value(reference: NodeContext) -> NodeContext | None:
-    """Returns the defining expression of the local that `reference` starts with: `local.x` in `local.x[0].id`."""
+    """Returns the expression that defines the local in `reference`.
+
+    For example, given `locals { x = [1, 2] }`, the result for `local.x[0]` is `[1, 2]`.
+    """
     local = local_of(reference.module, reference.node)
     if local is None:
         return None

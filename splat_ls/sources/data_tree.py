@@ -32,8 +32,9 @@ class ReadError(Record):
 class DataTree(Tree):
     """A tree whose blocks come from the `read` callback. It doesn't support incremental edits.
 
-    `text` is kept to detect changes. Only in a tfvars file are the offsets of attributes positions in `text`.
-    In a `.tf.json` file, they're all 0, because the attributes are rebuilt from the decoded JSON.
+    `text` is kept to detect changes.
+    In a tfvars file, each attribute has its real offset in `text`.
+    In a `.tf.json` file, all offsets are 0, because the attributes are rebuilt from the decoded JSON.
     """
 
     def __init__(self, text: str, read: Callable[[], Sequence[Block] | ReadError], *, is_tfvars: bool = False) -> None:
