@@ -45,7 +45,7 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
         return
     is_optional = is_switch(context.module, reference.block)
     # `every` has `[*]` instead of the instance key: `x[0].id` becomes `x[*].id`.
-    # A block with `enabled` is read as `x.id`, so there's no key to skip.
+    # A block with OpenTofu's `lifecycle { enabled = … }` is read as `x.id`, so there's no key to skip.
     key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1
     every = f"{reference.block_code}[*]{reference.steps_code(skip=key_length)}"
     if is_optional and context.is_alone_in_brackets:

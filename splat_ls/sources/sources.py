@@ -130,7 +130,7 @@ class Sources(Generic[M_co]):
     def children(self) -> Mapping[str, M_co]:
         """The child modules, by call name.
 
-        Recursive calls are left out. So is a child whose blocks can't all be read.
+        This leaves out recursive calls, and any child whose blocks can't all be read.
         """
         # Detect recursion by configuration files only, because unrelated modules can share a tfvars file.
         own_files = set(filter(is_module_file, self.index.trees))
