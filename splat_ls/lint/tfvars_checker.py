@@ -85,11 +85,12 @@ def _findings(
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
             if isinstance(violation.subject, FailureSite):
-                # The value has the wrong type. An ignore comment at the value's start hides the finding, even if a key
-                # further down is underlined. For example, a comment at `web = {` covers a misspelled key in the braces.
+                # This is a `type-mismatch`. If its cause is a typo in a required key, that key is underlined.
+                # Earlier releases underlined the object's first line, so an ignore comment there has to keep working.
                 if comments.hides(rule.code, [_short_span(violation.context).start]):
                     continue
             elif fixes:
+                # This is a typo in an optional key, which the engines silently drop.
                 # Append the correct spelling of the key to `place`, which identifies the finding in a baseline.
                 # Otherwise, all undeclared keys of an object would have the same `place`, such as `var.host[*]`.
                 # A baseline entry for one of those keys could then hide a new typo.

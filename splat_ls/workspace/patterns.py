@@ -33,8 +33,8 @@ class Patterns:
     def excludes_entry(self, path: str) -> bool | None:
         """Returns whether the last glob that matches `path` excludes it, or None if no glob matches.
 
-        This method is for `.gitignore` files. Unlike `excludes`, it leaves the parent folders to the caller.
-        A glob that only matches a parent folder is skipped, because Git decides separately at each level.
+        This method is for `.gitignore` files. Like Git, the caller has to ask about each parent folder separately.
+        So unlike `excludes`, this method skips a glob that only matches a parent folder of `path`.
         For example, `!build/` doesn't re-include `build/a.tf` in Git, although it does in pathspec.
         """
         relative = self._relative(path)

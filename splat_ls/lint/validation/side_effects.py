@@ -110,7 +110,7 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
         # The expected shape is unknown, as in `jsonencode(x.id)` or an argument of a remote module.
         return True
     # Validation can't check the callers that read an output either.
-    # But if the attribute or the output fails before the fix, no caller can be relying on the output's shape.
+    # But no caller can rely on an output that fails today, either in the code that's being fixed or in its own `value`.
     if context.attribute.in_plan.inference.failures:
         return False
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
