@@ -52,8 +52,9 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
         yield proven(replace_node(context, values + rest))
         return
 
-    # `--unsafe` applies neither fix, because the right order depends on whether the block used to have `count`.
-    # "Update all references" runs after such a change, so it applies the fix that keeps the order.
+    # There are two fixes: `by_key` sorts the instances by key, and `in_order` keeps the order that `count` gave them.
+    # `--unsafe` applies neither, because it can't tell whether the block ever had `count`.
+    # "Update all references" applies `in_order`, because authors run it after changing `count` to `for_each`.
     by_key = replace_node(context, values + rest, remark=SORTED_BY_KEY)
     in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)

@@ -199,8 +199,8 @@ def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     is_first = number_of(node.steps[at]) == 0
 
     if site.splat is None:
-        # `one` fails for several elements, and a set from a function, as in `toset(x[*].id)[0]`, probably has several.
-        # So for such a set, only offer `one` if the length is known to be 1.
+        # If the set comes from a function, as in `toset(x[*].id)[0]`, only offer `one` if the length is known to be 1.
+        # Such a set probably has several elements, which would make `one` fail.
         is_converted = isinstance(definition(context.module, collection), Call)
         only = replace_node(context, f"one({code}{for_all})")
         if is_first and site.failure.actual.length == 1:

@@ -95,8 +95,9 @@ def _trace(context: NodeContext, path: ValuePath) -> _Results:
                 yield _Lookup(lookup.context, (ANY, *lookup.path)) if is_expanded else lookup
         case Traversal():
             inner = path_through(node.steps, path)
-            # Stop if `inner` has lost the wanted name, `path[-1]`. That happens in `(hosts[*].name).zone`, because a
-            # list has no `zone`. `inner` then ends in `name`, so going on would find the definition of `name` instead.
+            # Only go on if `inner` still ends in the wanted attribute. `path_through` drops a step that can't apply.
+            # For example, it drops `zone` in `(hosts[*].disk).zone`, because a list has no attributes.
+            # Going on would then find the definition of `disk` instead.
             if inner[-1] == path[-1]:
                 yield _Lookup(context.inside(node.source), inner)
         case Variable():
