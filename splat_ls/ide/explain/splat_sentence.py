@@ -59,7 +59,7 @@ def _of_null(splat: Splat) -> str:
 
 
 def _read_from(path: str, owner: str) -> str:
-    """Returns ``the `id` of OWNER``, or just the owner if the path is empty."""
+    """Returns a phrase such as "the `id` of each element", or just `owner` if `path` is empty."""
     return f"{of_path(path)} {owner}" if path else owner
 
 
