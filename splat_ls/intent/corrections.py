@@ -141,13 +141,13 @@ def _roots_in_scope(undeclared: Undeclared) -> set[str]:
 def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
     """Yields the variables that their loop never reads, innermost first: the `o` of `[for o in x : p.id]`."""
     for loop in reversed(undeclared.reference.loops):
-        # Many loops declare a key variable that they don't need. So only suggest the key for a word with the same
-        # first letter, such as `k` for `key`. Don't suggest it for `key.id`: an index or a map key has no attributes.
-        may_mean_key = not undeclared.reference.steps and loop.names[0].startswith(undeclared.written[0])
-        names = loop.names if may_mean_key else [loop.value_name]
-        for name in names:
-            if name != "_" and not any(mentions(part, name) for part in children(loop)):
-                yield name
+        # If the reference has steps, as in `p.id`, only suggest the value variable. A key has no attributes.
+        names = [loop.value_name] if undeclared.reference.steps else loop.names
+        unused = [name for name in names if name != "_" and not any(mentions(part, name) for part in children(loop))]
+        # If only the key is unused, suggest it just for a word with the same first letter, such as `k` for `key`.
+        # Many loops declare a key that they don't need.
+        if unused != [loop.key_name] or unused[0].startswith(undeclared.written[0]):
+            yield from unused
 
 
 def _is_attribute_of(address: str, undeclared: Undeclared) -> bool:

@@ -31,7 +31,7 @@ class UnknownName(Rule):
 
     Every undeclared name is reported if the folder has a `terraform` block and at most four undeclared variables.
     In other folders, a tool such as Terragrunt may add files before a plan. There, the rule only reports evident typos,
-    forgotten prefixes and unknown words in a loop's body. The same goes for standard input and untitled documents.
+    forgotten prefixes and most unknown words in loops. The same goes for standard input and untitled documents.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
     reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.

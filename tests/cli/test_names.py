@@ -53,6 +53,7 @@ def reading(value, name="result"):
         ("{ for k, o in var.hosts : key => o }", "`key` isn't declared: use `k`"),
         ('[for o in var.hosts : "${o}-${i}"]', "`i` isn't declared"),
         ("[for k, o in var.hosts : [o, team]]", "`team` isn't declared"),
+        ("{ for name, o in var.hosts : key => true }", "`key` isn't declared"),
         ("[for my_host in var.hosts : my_hots.id]", "`my_hots` isn't declared: use `my_host`"),
         ("paht.module", "`paht` isn't declared: use `path`"),
         ("True", "`True` isn't declared: use `true`"),
