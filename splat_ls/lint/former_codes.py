@@ -91,8 +91,8 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A failing splat used to be inferred as a list, so the use of that list was reported: `"id-${x[*].id[0]}"`.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
-            # The splat of a remote module's output is inferred as a list until `init` shows that the output is a map.
-            # Before `init`, the use of that list is reported.
+            # Before `init`, a remote module's output wasn't known to be a map, so only the splat's use was reported.
+            # For example, `"id-${module.net.subnets[*].id}"` was a `splat-in-string`.
             yield from _codes_of_use(context)
         case FailureSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
             # A list in a string used to be a type mismatch unless it was a bare splat: `"ids: ${sort(x[*].id)}"`.
@@ -104,7 +104,9 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A legacy splat of a map with no steps after it used to be a `map-splat`: `merge(module.site.*...)`.
             yield "map-splat"
         case NodeContext(node=Tuple()) if violation.cause and violation.cause.is_here:
-            yield "missing-splat"  # The `[]` of `on ? jsondecode(…) : []` used to be reported at its use.
+            # A fallback `[]` that should be `{}` is a `type-mismatch` today: `settings = on ? jsondecode(…) : []`.
+            # The finding used to be at `local.settings.size`, for reading an attribute of a list.
+            yield "missing-splat"
         case NodeContext() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
             # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`.
             # Here, `app` is a single object because it has OpenTofu's `enabled` instead of `count`.
