@@ -62,8 +62,9 @@ class Environments(Record, dict=True):
 
     @cached_property
     def checked(self) -> Mapping[str, Values]:
-        """The values of each of the `checked_files`, by file name, plus unknown values for what other files may add.
+        """The values of each of the `checked_files`, by file name.
 
+        A variable is unknown if another file may set it in the same plan.
         Two files with no variable in common may be used together in one plan, like `common.tfvars` and `dev.tfvars`. So
         in the environment `dev.tfvars`, the variables that `common.tfvars` sets are unknown, and vice versa.
         """
