@@ -27,8 +27,8 @@ class FailsWhenOff(Rule):
 
         aws_iam_role.audit[0].name              # use `one(aws_iam_role.audit[*].name)`
 
-    The rule tries `true`, `false`, and a null or empty default. For a string with such a default, it also tries some
-    text. Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
+    The rule sets the variable to `true` and `false`, or to its null or empty default and a non-empty string.
+    Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
 
     It's a hint, because today's plans work. If others call your module, set `fails-when-off = "warning"`.
 

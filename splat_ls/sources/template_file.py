@@ -40,12 +40,13 @@ class TemplateFile(Attribute):
     def value(self) -> Expression | None:
         """The parsed template, or None on a syntax error.
 
-        Literal text can't fail, so it's removed. splat-ls only looks for a template's failures, and never renders it.
+        Literal text can't fail, so one space stands in for all of it.
+        splat-ls only looks for a template's failures, and never renders it.
         """
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:
             return template
-        # Add one piece of text back, so that interpolations are still converted to strings. If `ids` is a list,
+        # The space is needed so that interpolations are still converted to strings. If `ids` is a list,
         # `IDs: ${ids}` fails, but `${ids}` alone would just return the list.
         text = Literal(template.end, template.end, " ")
         return replace(template, parts=(*_without_text(template.parts), text))
