@@ -4,7 +4,7 @@ Most code doesn't notice. But `==` compares types, and conditionals and some fun
 convert them to one type. An operation whose result may change is called an observer.
 
 `find_observer` keeps a worklist of changed nodes. The code that uses such a node either observes the change, passes it
-on to its result, or is unaffected. For example, `[x]` passes a change to `x` on, one level deeper.
+on to its result, or is unaffected. For example, if the type of `x` changes, so does that of `[x]`, one level deeper.
 
 A change is followed through enclosing expressions, locals, loop variables and the variables of local modules. It isn't
 followed out of the module's outputs, or into remote modules, providers and template files.
@@ -130,13 +130,14 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
         # The result is always a tuple, so only the types of its elements can change. Scalar elements keep their type.
-        # A null doesn't count as a scalar, because it may be a null list: `flatten([on ? x[*].id : null])`.
+        # But `flatten` keeps a null list as an element, along with its type: `flatten([on ? x[*].id : null])`.
+        # So the argument's elements must not be null either.
         has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
         if change.depth > 0 and not has_only_scalars:
             yield result, change
     elif name == "one" and _may_be_splatted(result):
-        # For an empty list, `one` returns a null of the element type. That type matters to a later splat: the engine
-        # refuses the splat of a null list, but turns an untyped null into `[]`.
+        # For an empty list, `one` returns a null of the element type. For an empty tuple, it returns an untyped null.
+        # A later splat tells the two apart: it fails for a null list, but turns an untyped null into `[]`.
         # So `one` only counts as an observer if its result may be the source of a splat, as in `one(x[*].disks)[*]`.
         yield "`one`"
     elif name in _UNIFYING and _affects_unification(argument, change, _operands(call, values)):
@@ -288,8 +289,8 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
-        # Numbers and strings unify to strings, so an empty list of numbers can safely lose its element type.
-        # For example, `concat(x[*].port, var.names)` is a list of strings either way.
+        # An empty list of numbers can safely lose its element type if another operand has strings, because strings win.
+        # For example, `concat(x[*].port, var.names)` has only strings, whichever type the empty `x[*].port` has.
         if elements == {Kind.NUMBER, Kind.STRING}:
             return False
     return not _are_uniform([operand.type for operand in operands])
