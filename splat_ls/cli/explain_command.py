@@ -194,6 +194,8 @@ def _undeclared(snippet: Snippet, findings: Sequence[Finding]) -> Iterator[str]:
 
     The rule `unknown-name` stays silent if a file that's generated later may declare the name.
     Such a name still gets a warning here, to explain why the expression has no value.
+
+    There's no warning if a syntax error may hide the declaration (`may_declare_more`).
     """
     about_names = [finding for finding in findings if finding.category is Category.NAMES]
     reported = {use.span.start for finding in about_names for use in (finding, *finding.other_uses)}
