@@ -24,7 +24,7 @@ from splat_ls.text.span import apply_edits
 from splat_ls.workspace.call_graph import descendants
 
 _MAX_ROUNDS: Final = 20
-"""Limits the rounds. Several are needed if fixes overlap, or if both a module and its callers have fixes."""
+"""Limits the rounds. Several are needed if fixes overlap, and because a module is fixed before its callers."""
 
 _Kind: TypeAlias = tuple[str, str, str]
 """Identifies a finding across edits by `(real path, code, message)`. The span is left out, because edits move it."""

@@ -38,7 +38,7 @@ class TemplateError(Rule):
     It also reports a value that fails in the template, such as a list inside text, and a template that doesn't parse.
     For a shell's `${HOME}`, write `$${HOME}`. It's a warning if only some inputs fail, or if `try` hides the failure.
 
-    The path must be written out, with or without `path.module`. A relative path starts at the root module, and the
+    Only a literal path is followed, with or without `path.module`. A relative path starts at the root module, and the
     module that's being checked counts as the root. Unsaved changes to a template aren't checked. A template is skipped
     if it's hidden, ignored by Git or outside the repository.
 
@@ -70,7 +70,8 @@ cd ${HOME}/${app} && echo $${PWD}
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
         if attribute.module.world is not World.ANY_CALLER:
-            # Skip plans and calls. `_failing_value` checks the template with the plan's values itself.
+            # Skip the world of a plan, because `_failing_value` checks the template with the plan's values itself.
+            # Skip the world of a module call too: templates aren't checked with a caller's arguments.
             return
         for call, context in attribute.nodes(Call):
             if call.name != "templatefile" or len(call.arguments) != 2 or call.expand:
