@@ -24,7 +24,10 @@ from splat_ls.text.span import apply_edits
 from splat_ls.workspace.call_graph import descendants
 
 _MAX_ROUNDS: Final = 20
-"""Limits the rounds. Several are needed if fixes overlap, and because a module is fixed before its callers."""
+"""The maximum number of rounds.
+
+Overlapping fixes need separate rounds. A module is also fixed in an earlier round than its callers.
+"""
 
 _Kind: TypeAlias = tuple[str, str, str]
 """Identifies a finding across edits by `(real path, code, message)`. The span is left out, because edits move it."""

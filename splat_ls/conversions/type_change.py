@@ -289,7 +289,8 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
-        # An empty list of numbers can safely lose its element type if another operand has strings, because strings win.
+        # An empty list of numbers can safely lose its element type if another operand has strings.
+        # Numbers and strings unify to strings anyway.
         # For example, `concat(x[*].port, var.names)` has only strings, whichever type the empty `x[*].port` has.
         if elements == {Kind.NUMBER, Kind.STRING}:
             return False

@@ -144,10 +144,12 @@ def _unused_loop_variables(undeclared: Undeclared) -> Iterator[str]:
         # If the reference has steps, as in `p.id`, only suggest the value variable. A key has no attributes.
         names = [loop.value_name] if undeclared.reference.steps else loop.names
         unused = [name for name in names if name != "_" and not any(mentions(part, name) for part in children(loop))]
-        # If only the key is unused, suggest it just for a word with the same first letter, such as `k` for `key`.
-        # Many loops declare a key that they don't need.
-        if unused != [loop.key_name] or unused[0].startswith(undeclared.written[0]):
-            yield from unused
+        is_only_key_unused = unused == [loop.key_name]
+        if is_only_key_unused and not unused[0].startswith(undeclared.written[0]):
+            # Skip a key with a different first letter, because many loops declare a key that they don't need.
+            # For example, an unused `k` is suggested for `key`, but not for `team`.
+            continue
+        yield from unused
 
 
 def _is_attribute_of(address: str, undeclared: Undeclared) -> bool:

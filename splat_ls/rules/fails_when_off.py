@@ -27,7 +27,8 @@ class FailsWhenOff(Rule):
 
         aws_iam_role.audit[0].name              # use `one(aws_iam_role.audit[*].name)`
 
-    The rule sets the variable to `true` and `false`, or to its null or empty default and a non-empty string.
+    The rule tries a bool variable as `true` and as `false`. It also tries any variable's null or empty default.
+    For a string with such a default, it tries a non-empty value too.
     Nothing is reported if tfvars set the variable, or if a `validation` or `precondition` refuses the value.
 
     It's a hint, because today's plans work. If others call your module, set `fails-when-off = "warning"`.
