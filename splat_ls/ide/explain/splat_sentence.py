@@ -48,7 +48,7 @@ def _own_source(splat: Splat) -> str:
     """
     if splat.site.outer is None:
         return splat.source_text
-    return splat.steps_code(splat.site.start, splat.site.marker).removeprefix(".")
+    return splat.steps_code(splat.site.outer.marker + 1, splat.site.marker).removeprefix(".")
 
 
 def _of_null(splat: Splat) -> str:
