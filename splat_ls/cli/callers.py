@@ -31,8 +31,9 @@ def files_of_callers(linter: Linter, files: Iterable[str], options: FileOptions)
 def assign_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str], options: FileOptions) -> None:
     """Applies `--var-file` to the root modules.
 
-    A module is a root module if `paths` names it, or if no other checked module calls it.
-    As in a plan, the other modules don't get the values. They may have an unrelated variable with the same name.
+    A module is a root module if `paths` has its folder or one of its files, or if no other checked module calls it.
+    Child modules don't get the values, just as with `terraform plan -var-file`.
+    A child's variable may be unrelated to the root module's variable of the same name.
     """
     settings = linter.workspace.all_settings
     if options.var_files:

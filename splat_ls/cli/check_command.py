@@ -94,10 +94,10 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # Record the unchecked tfvars files in the folders that `links.files` omits, so that the summary mentions them.
-    # A folder is omitted if other folders have symbolic links to all of its code files. Such a folder isn't a module.
-    # For example, `shared` holds `variables.tf` and `prod.tfvars`, but modules only link to `shared/variables.tf`.
-    # Then nothing checks `shared/prod.tfvars`.
+    # Record the tfvars files that went unchecked because their folder isn't a module, so that the summary counts them.
+    # `links.files` omits a folder if all of its code files are targets of symbolic links from other folders.
+    # For example, if modules link to `shared/variables.tf`, the only code file in `shared`, then `shared` isn't
+    # checked as a module, and nothing checks `shared/prod.tfvars`.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):

@@ -32,7 +32,9 @@ class Links:
         self.files = [path for path in files if os.path.dirname(path) in modules]
         """The files to check.
 
-        A folder is left out if all of its files are linked from other folders. It holds shared code, not a module.
+        A folder is left out if each of its files is the target of a link in another folder, because such a folder holds
+        shared code and isn't a module. If `prod/vpc.tf` links to `shared/vpc.tf`, and `shared` has no other files, only
+        `prod/vpc.tf` is checked.
         """
         self._links: dict[str, list[str]] = {}  # Maps a real path to the `files` that resolve to it.
         for path in self.files:

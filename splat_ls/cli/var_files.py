@@ -14,9 +14,11 @@ from splat_ls.sources.file_names import module_folder
 
 
 def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Iterable[str]) -> None:
-    """Warns about each file that the `var-files` setting lists, if no module with that setting has the file.
+    """Warns about each entry of the `var-files` setting that exists in none of the modules that use the setting.
 
-    A settings file is skipped unless `paths` cover its whole folder, because an unchecked module may have the var file.
+    The warning is only given if `paths` include the settings file's folder or a folder above it. Otherwise, the var
+    file may be in a module that isn't being checked. For example, with a settings file in the current folder,
+    `check .` can warn, but `check modules/vpc` can't.
     """
     folders = [os.path.abspath(path) for path in paths if os.path.isdir(path)]
     for settings_file, modules in _modules_by_settings_file(linter, files).items():

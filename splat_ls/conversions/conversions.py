@@ -134,7 +134,8 @@ def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
 def _refuse_map(splat: Splat, loop: str) -> Refusal:
     reason = f"`{splat.source_text}` is a map: a `for` visits its elements, but a splat doesn't"
     if not splat.site.each_steps or splat.context.enclosing_try:
-        return Refusal(reason)  # `map[*]` and `try(map[*].a, [])` work, so there's nothing to repair.
+        # Offer no repair if the code doesn't fail. A bare `map[*]` is valid, and `try(map[*].a, [])` catches the error.
+        return Refusal(reason)
     return Refusal(reason, repair=replace_node(splat.context, loop))
 
 
@@ -244,8 +245,9 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
         case None:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
-            # For a null `x`, `try(x[*].a, [])` and `try([for …], [])` both give `[]`. They'd still differ for a single
-            # value. So if the type of `x` is unknown, the conversion gets a remark such as "if it's a list".
+            # Allow a fallback of `[]`: if `x` is null, both `try(x[*].a, [])` and `try([for …], [])` give `[]`.
+            # The two still differ if `x` is a single value. If the type of `x` is unknown, the conversion assumes
+            # a collection, and says so in a remark such as "if it's a list".
             return False
     return not source.is_collection or _may_be_untyped_null(source)
 
@@ -253,7 +255,7 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
 def _only_splat_fails(context: NodeContext, splat: Node) -> bool:
     """Returns whether `splat` may fail where the equivalent `for` works.
 
-    `context` is the code before the conversion, so it's either `splat` itself or the `for`.
+    `context` is the original code: the splat when converting to a `for`, and the `for` when converting to a splat.
     """
     if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
         return True

@@ -35,7 +35,7 @@ from splat_ls.value.type import SCALARS, UNKNOWN_TYPE, Kind, Type
 from splat_ls.value.value import Nullness, Value
 
 _CONVERTING: Final = frozenset({"distinct", "setintersection", "setsubtract", "setunion", "tolist", "tomap", "toset"})
-"""Functions that return the same kind of collection for any kind of argument."""
+"""Functions whose result is a fixed kind of collection. For example, `toset` returns a set for a list or a tuple."""
 
 _UNIFYING: Final = _CONVERTING | {"chunklist", "coalesce", "concat", "matchkeys"}
 """Functions that convert their arguments, or the elements of their arguments, to one type."""
@@ -129,9 +129,9 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # The result is always a tuple, so only the types of its elements can change. Scalar elements keep their type.
-        # But `flatten` keeps a null list as an element, along with its type: `flatten([on ? x[*].id : null])`.
-        # So the argument's elements must not be null either.
+        # The result is always a tuple, so the change only reaches the result if an element may be a non-scalar.
+        # Checking the result's element type isn't enough, because `flatten` keeps a null list as an element.
+        # For example, `flatten([on ? x[*].id : null])` may hold a null whose type depends on the type of `x[*].id`.
         has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
         if change.depth > 0 and not has_only_scalars:
             yield result, change
@@ -195,8 +195,8 @@ def _conversion_effects(result: NodeContext, name: str, change: TypeChange) -> _
         if not result.value().length:
             yield result, TypeChange(only_if_empty=True)
     elif change.only_if_empty:
-        # The function is an observer, because it unifies the inner lists. The engine can fail to do that if one of them
-        # is `tolist([])` and another holds collections.
+        # The function is an observer if a nested empty list loses its element type, because the engine may then fail to
+        # unify the nested lists. For example, `setunion([tolist([]), tolist([{ a = 1 }])])` is an error.
         yield f"`{name}`"
     else:
         yield result, change

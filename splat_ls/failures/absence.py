@@ -25,7 +25,10 @@ def is_absence(site: FailureSite) -> bool:
 
 
 def is_switched_off(site: FailureSite) -> bool:
-    """Returns whether a failure is at a block without instances, or at an empty splat."""
+    """Returns whether the failing code indexes a block with no instances, or gives a function an empty splat or `for`.
+
+    For example, if `web` has `count = 0`, this is true for both `web[0]` and `element(web[*].id, 0)`.
+    """
     is_empty_splat = site.failure.kind is FailureKind.EMPTY and site.provenance is not None
     return is_empty_splat or missing_instance(site) is not None
 
@@ -41,7 +44,11 @@ def missing_instance(site: FailureSite) -> BlockReference | None:
 
 
 def failing_null(site: FailureSite) -> NodeContext | None:
-    """Returns the expression that's null: the operand of a failure, or the `x` of `x.id`."""
+    """Returns the null expression that causes a failure, such as the `x` in `upper(x)` or in `x.id`.
+
+    Returns None if the failing value isn't null, or if a step other than the first fails.
+    For example, if `x.owner` is null in `x.owner.id`, there's no node for just `x.owner` to return.
+    """
     if not site.failure.actual.is_null:
         return None
     if site.step is None:

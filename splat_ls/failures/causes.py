@@ -75,9 +75,8 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     if site.step or site.failure.kind is not FailureKind.NULL:
-        # Suspect a `dynamic "rule"` block whose `for_each` is one object, so that `rule.value` is each attribute.
-        # That can explain a step that fails on null: `rule.value.name` fails if one of those attributes is null.
-        # It can't explain other nulls. If `upper(rule.value.name)` gets null, `rule.value` has a `name`, as intended.
+        # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
+        # That can't explain a null operand: in `upper(rule.value.name)`, `.name` worked, so `rule.value` is an object.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected

@@ -32,7 +32,10 @@ class FailureSite(Record):
     attribute: AttributeContext
     failure: Failure
     for_any_caller: AttributeContext | None = None
-    """For a failure that needs the values of a plan or a call, the same attribute without those values."""
+    """The same code as `attribute`, but evaluated for any caller, where variables only have types.
+
+    Only set for a failure that depends on the values of a plan or a call.
+    """
 
     @property
     def step(self) -> Step | None:

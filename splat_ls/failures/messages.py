@@ -152,8 +152,9 @@ def _describe_null(site: FailureSite) -> str:
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
         # Say "contains null" for `["a", null]`, and "is null" if the whole operand is null.
-        # `value.members` alone can't tell which, because `value` is the join over all instances and iterations.
-        # For example, the join of `["a"]` and null has a member, but the operand "is null" where it fails.
+        # A `value` with members may still be null, because `value` is the join over all instances and iterations.
+        # So also check `site.failure.actual`, the value that failed. For example, if the operand is `["a"]` in one
+        # instance and null in another, `value` has a member, but the right message is "is null".
         value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"

@@ -42,6 +42,9 @@ def as_clause(sentence: str) -> str:
 
 
 def all_names(names: Sequence[str]) -> str:
-    """Lists names in a sentence. No name is cut or left out, because the user has to type them."""
+    """Joins names for a sentence, as in "The module requires `a`, `b` and `c`".
+
+    Every name is shown in full, because the names are missing arguments or template variables that the user has to add.
+    """
     *others, last = map(code_span, names)
     return f"{', '.join(others)} and {last}" if others else last

@@ -27,7 +27,10 @@ class SharedCause(Record):
     has_repair: bool = False
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
     is_switch: bool = False
-    """Whether the cause is the value of variables, as when `var.on` is false and leaves a block without instances."""
+    """Whether the uses fail because variables turn something off, usually a block.
+
+    For example, `x[0].id` fails if `x` has `count = var.on ? 1 : 0` and `var.on` is false.
+    """
     is_here: bool = False
     """Whether the finding is at the cause itself. Grouping prefers that finding to the findings at the uses."""
 
@@ -52,9 +55,10 @@ def cause_at(context: NodeContext, *, has_repair: bool = False) -> SharedCause:
 
 
 def cause_in_variables(variables: Sequence[str], site: FailureSite) -> SharedCause | None:
-    """Returns the `SharedCause` for a failure that the values of `variables` cause. None without variables.
+    """Returns the `SharedCause` of a failure that's due to the values of `variables`, or None if `variables` is empty.
 
     Each block that the variables switch off is a separate cause, because each block's uses are repaired separately.
+    For example, if `var.on` turns off the blocks `a` and `b`, then `a[0].id` and `b[0].id` have different causes.
     """
     if not variables:
         return None

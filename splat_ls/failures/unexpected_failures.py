@@ -108,7 +108,7 @@ def is_intended(site: FailureSite) -> bool:
         return False
     match failure:
         case Failure(kind=FailureKind.VALUE, node=Call(name="one")):
-            return False  # `one` gets several elements.
+            return False  # `one` was given more than one element, as in `try(one(["a", "b"]), null)`.
         case Failure(kind=FailureKind.NULL, expected_by=ExpectedBy.ATTRIBUTE) if isinstance(site.context.node, Keyword):
             # The attribute rejects a literal `null` whenever that branch is taken: `for_each = var.on ? [1] : null`.
             return False
@@ -177,7 +177,10 @@ def _probes_type(guard: Guard) -> bool:
 
 
 def _has_declared_type(site: FailureSite) -> bool:
-    """Returns whether an object's attributes are fixed, unlike those of an object literal."""
+    """Returns whether the failing value has a fixed set of attributes, which an object literal in a local doesn't.
+
+    That's true of a value from a variable or a block, and of an iterator like `each`, which only has `key` and `value`.
+    """
     if site.iterator:
         return True
     actual = site.failure.actual

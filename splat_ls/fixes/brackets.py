@@ -27,7 +27,7 @@ def bracket_fixes(context: NodeContext, node: Tuple) -> Iterator[Fix | None]:
             yield replace_node(context, f"flatten({current_syntax(items[0])})")
         if (splat := plain_splat(items[0].unwrapped)) and not has_at_most_one(splat):
             # The brackets may be right and the splat wrong, so also offer to pick one element.
-            # If the enclosing block has the same `count` as `nic`, then `[nic[*].id]` may mean `[nic[count.index].id]`.
+            # `[x[*].id]` may mean `[x[count.index].id]` if `x` has the same `count` as the enclosing block.
             yield from map(alternative, own_element(splat.context, splat.site.source, splat.each_code))
             yield from map(alternative, likely_element(splat.context, splat.site.source, splat.each_code))
         return

@@ -41,7 +41,11 @@ def with_same_types(list_side: NodeContext, operator: str, tuple_side: NodeConte
 
 
 def _length(list_side: NodeContext) -> str:
-    """Returns the code for the length of a list. If the list is null by default, the code treats null as empty."""
+    """Returns a `length(…)` expression for `list_side`.
+
+    A list that's null by default is wrapped in `coalesce`, because `length(null)` fails.
+    For example, `var.disks` with `default = null` gives `length(coalesce(var.disks, []))`.
+    """
     code = list_side.text
     if splat := plain_splat(list_side):
         # Drop the splat, because `var.disks[*].name` is as long as `var.disks`.

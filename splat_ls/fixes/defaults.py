@@ -61,10 +61,10 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
 
 
 def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
-    """Demotes a fix to a guess if its result, which may be null, becomes a provider's argument.
+    """Demotes `fix` to a guess if the fixed expression becomes an argument of a resource or data source.
 
-    Null fails for a required argument, as in `policy_arn = one(x[*].arn)`.
-    The provider tables don't say which arguments are required.
+    The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
+    Every argument counts as possibly required, because the provider tables don't say which ones are.
     """
     for use in direct_uses(replaced):
         block = use.placed.blocks[0]

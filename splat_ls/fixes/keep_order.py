@@ -65,7 +65,10 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
 
 
 def key_at_position(reference: BlockReference) -> str | None:
-    """Returns the key that an index meant before `count = length(list)` became `for_each = toset(list)`."""
+    """Returns the code of the key that replaces a numeric index, after `for_each` has replaced `count`.
+
+    With `for_each = toset(var.zones)`, the key for `x[0]` is `var.zones[0]`. Returns None if the key can't be derived.
+    """
     keys = key_list(reference.context.module, reference.block)
     if keys is None or keys.key_steps is None or not reference.is_numeric:
         return None

@@ -51,7 +51,7 @@ def indentation_levels(text: str) -> list[int]:
 
 
 def _lines(text: str) -> Sequence[_Line]:
-    """Returns the tokens of each line. Line breaks inside heredocs and block comments are ignored."""
+    """Returns the tokens of each line. A line break inside a heredoc or a block comment doesn't start a new line."""
     lines: list[list[Token]] = [[]]
     for token in tokens_with_trivia(text):
         if token.type in ("NEWLINE", "LINE_BREAK"):

@@ -18,10 +18,10 @@ def template_uses(context: NodeContext) -> list[NodeContext]:
 
 
 def null_fails_at(context: NodeContext) -> bool:
-    """Returns whether null is expected to fail in the place of a node.
+    """Returns whether the code around a node would probably fail if the node's value were null.
 
-    That's the case in a string, in the variables of a template, and in a call of a function that refuses null.
-    If the node is in a local, the local's readers are ignored, because they may have guards against null.
+    Null fails in a string, as a variable of a template, and as the argument of a function that refuses null.
+    Only the node's own attribute is examined. The readers of a local are ignored, because they may check for null.
     """
     if context.is_in_string or refuses_null(context):
         return True

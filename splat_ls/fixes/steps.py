@@ -70,8 +70,8 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
 def _with_value(site: FailureSite) -> Fix | None:
     """Returns the fix that writes `disk.size` as `disk.value.size`, where `disk` is an iterator or `each`.
 
-    Inserting `.value` is wrong if the author has already tried to write it, as in `disk.val`.
-    This function has to detect that, because validation accepts `disk.value.val` for an element of unknown type.
+    If the author has already tried to write `.value`, as in `disk.val`, the fix corrects that attempt or is a guess.
+    Validation can't be relied on here: it accepts `disk.value.val` if the type of `disk.value` is unknown.
     """
     context = site.context
     node, _ = site.position
@@ -101,7 +101,8 @@ def _without_value(site: FailureSite, loop: Iteration) -> Fix | None:
     steps = equivalent_steps(node, site.context.source_text, 1)
     fix = replace_node(site.context, loop.element_code + steps)
     if not steps and site.failure.actual.is_map:
-        # If `s` is an object, a bare `s.value` may be meant to read another attribute of `s`. So the fix is a guess.
+        # Replacing `s.value` with just `s` is only a guess if `s` is a map or an object.
+        # The author may have meant one of its attributes, such as `s.name`.
         return guess(fix, "the whole element")
     return fix
 

@@ -20,7 +20,11 @@ _MAX_TEXT: Final = 100_000
 
 
 def is_plain(text: str) -> bool:
-    """Returns whether each code point is surely a separate character (grapheme cluster) to the engine."""
+    """Returns whether Python and the engine are certain to split `text` into the same characters.
+
+    Python counts code points, but the engine counts grapheme clusters. For example, CRLF is one character to the
+    engine, and so is a letter with a combining accent. Combining characters start at U+0300.
+    """
     return "\r" not in text and max(text, default="") < "\u0300"
 
 

@@ -180,7 +180,11 @@ def _trace_function(context: NodeContext, call: Call, path: ValuePath) -> list[_
 
 
 def _not_overridden(merged: list[NodeContext], name: str | int | Wildcard) -> list[NodeContext]:
-    """Returns the arguments of `merge`, starting at the last object literal that has the key `name`."""
+    """Returns the arguments of `merge` that may supply the key `name`.
+
+    An object literal with that key overrides all earlier arguments, so those are dropped.
+    For example, the `zone` of `merge(a, { zone = 1 }, b)` may come from the literal or from `b`, but not from `a`.
+    """
     for position, argument in reversed(list(enumerate(merged))):
         if isinstance(argument.node, Object) and any(key_name(item) == name for item in argument.node.items):
             return merged[position:]

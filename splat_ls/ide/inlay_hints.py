@@ -46,7 +46,11 @@ def inlay_hint(module: Module, section_start: Offset, placed: PlacedAttribute) -
 
 
 def _label(root: NodeContext) -> str | None:
-    """Returns the hint for an attribute's value: the value for any caller, or else the values in plans."""
+    """Returns the text of the hint for the expression `root`, or None to show no hint.
+
+    If the value is known regardless of the module's variables, the hint shows that value.
+    Otherwise, the hint lists the values that `root` has with tfvars and defaults, such as `= "shop-dev" | "shop-prod"`.
+    """
     if not is_worth_evaluating(root) or ends_up_secret(root) or root.value().error:
         return None
     # Show no hint for a conditional in the `for_each` of a `dynamic` block.

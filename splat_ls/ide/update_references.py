@@ -130,7 +130,10 @@ def has_invalid_for_each(module: Module, address: str) -> bool:
 
 
 def _own_attributes(module: Module, address: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
-    """Yields `(path, section_start, attribute)` for the block's attributes, which may still use `count.index`."""
+    """Yields `(path, section_start, attribute)` for each attribute inside the block at `address`.
+
+    These attributes may need an update too. For example, `count.index` fails once `for_each` has replaced `count`.
+    """
     block = module.declaration(address)
     if block and (tree := module.files.get(block.path)):
         for placed in block.section.attributes():

@@ -43,9 +43,9 @@ class Correction(Record):
 
 
 def slips(undeclared: Undeclared) -> list[list[Correction]]:
-    """Runs the searches for small mistakes, such as a typo or a wrong prefix, and returns the results of each.
+    """Searches for small mistakes, such as a typo or a wrong prefix. Returns one list of corrections per search.
 
-    Only these corrections can have `is_evident` set.
+    These corrections may have `is_evident` set, unlike those from `renames`.
     """
     module = undeclared.attribute.module
     names = undeclared.reference.names[:3]
@@ -59,7 +59,10 @@ def slips(undeclared: Undeclared) -> list[list[Correction]]:
 
 
 def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
-    """Searches the declarations of the same type, such as `aws_vpc`, and yields the results of each search."""
+    """Searches for the intended name among the declarations of the reference's type.
+
+    Yields one list of corrections per search. For example, `aws_vpc.orders` is compared with each `aws_vpc` block.
+    """
     if undeclared.is_bare_word:
         return
     kind, _, written = undeclared.written.rpartition(".")

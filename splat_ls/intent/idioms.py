@@ -14,7 +14,8 @@ def is_idiom(splat: Splat) -> bool:
     That's the case if a loop iterates over the splat, or if it's an argument of a function such as `concat`.
     """
     if splat.site.rest:
-        # The consumer doesn't get the list if an index follows a legacy splat, as in `length(x.*[0])`.
+        # A legacy splat with an index isn't the idiom, because the consumer gets one element instead of the list.
+        # For example, `length(x.*[0])` passes only the first element to `length`.
         return False
     context = splat.context
     if has_trait(context.consuming_function, Trait.TAKES_OPTIONAL):

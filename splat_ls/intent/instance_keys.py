@@ -217,7 +217,11 @@ def counted_list(context: NodeContext) -> Expression | None:
 
 
 def _key_in_step(iteration: Iteration, block: Declaration) -> str | None:
-    """Returns the code for the current key of `block`, if `iteration` runs over all or some of that block's keys."""
+    """Returns the key of the instance of `block` that matches the current element of `iteration`, such as `each.key`.
+
+    None unless `iteration` runs over all or some of the keys of `block`. For example, if `block` has
+    `for_each = var.sites`, the key inside `for name, site in var.sites` is `name`.
+    """
     module = iteration.source.module
     ours = _key_sources(module, iteration.source.expression, allows_filters=True)
     theirs = _key_sources(module, block.expression("for_each"), allows_filters=False)

@@ -168,8 +168,8 @@ def shows_order(context: NodeContext) -> bool:
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
         if use.consuming_function == "zipmap" and not _is_paired(use):
-            # `zipmap(keys(x), ids)` pairs the IDs with sorted keys, so `values(x)[*].id` is already in the right order.
-            # Restoring the order that `ids` had with `count` would pair the IDs with the wrong keys.
+            # Skip a `zipmap` whose other list is sorted by key, because restoring the order from `count` would mix up
+            # the pairs. For example, `zipmap(keys(x), x[*].id)` needs `values(x)[*].id`, which is sorted by key too.
             continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             # An argument that's a set, such as `vpc_security_group_ids`, discards the order.
@@ -230,7 +230,11 @@ def _takes_position(use: NodeContext, start: NodeContext) -> bool:
 
 
 def _is_paired(use: NodeContext) -> bool:
-    """Returns whether the call around `use` has another argument that may be a list and isn't sorted by key."""
+    """Returns whether a call pairs the list at `use` with another argument that may be an unsorted list.
+
+    That's true of `ids` in `zipmap(var.zones, ids)`. It's false in `zipmap(keys(x), ids)`, because `keys(x)` is sorted,
+    so sorting `ids` by key gives the right pairs.
+    """
     others = [use.parent.inside(argument) for argument in children(use.parent.node) if argument is not use.node]
     return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)
 

@@ -33,7 +33,8 @@ def is_loop_over_object(context: NodeContext) -> bool:
         return False
     if not is_over_one_value(node, context.scope):
         return False
-    # The loop must also be simple enough to be written as `[aws_vpc.main.id]`.
+    # Only accept a loop that `from_for` can rewrite as a one-element list, such as `[aws_vpc.main.id]`.
+    # For example, a loop that filters with `if vpc.enable_dns_support` can't be rewritten.
     return from_for(node, context.source_text, context.scope) is not None
 
 

@@ -21,9 +21,10 @@ def similar_names(written: str, names: Iterable[str]) -> list[str]:
 
 
 def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
-    """Returns the closest names that only add words to `written`, only drop words, or reorder them.
+    """Returns the `names` that only add words to `written`, only drop words, or reorder them.
 
-    For example, `report_queue` finds `nightly_report_queue`, `queue` and `queue-report`, but not `mail_queue`.
+    For example, `report_queue` matches `nightly_report_queue`, `queue` and `queue-report`, but not `mail_queue`.
+    Only the matches with the fewest added or dropped words are returned. Of these three, that's `queue-report`.
     """
     written_words = set(_words(written))
     distances = {}
@@ -81,9 +82,9 @@ def _is_related(written: str, known: str) -> bool:
 
 
 def is_other_short_word(value: Value, written: str) -> bool:
-    """Returns whether `written` differs from the similar attribute of `value` in a very short word.
+    """Returns whether `written` differs from `similar_attribute(value, written)` by a replaced letter in a short word.
 
-    Such a difference may be deliberate, as in `zone_a` and `zone_b`.
+    Such a difference may be deliberate. For example, `zone_b` needn't be a typo for the attribute `zone_a`.
     """
     known = similar_attribute(value, written) or written
     return _differs_in_short_word(written.lower().split("_"), known.lower().split("_"))

@@ -87,7 +87,7 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
         return []
     # Sort the failures, because only the first of each group is reported: errors before warnings, then by address.
     by_address = sorted(failures, key=_address_if_unknown)
-    # `at_argument` uses the same test for the severity: an error if it's true, and a warning otherwise.
+    # `at_argument` makes a failure an error if `is_wrong_splat_for_any_input` is true, and a warning otherwise.
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
     for blamed in errors_first:
@@ -98,7 +98,7 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
                 found[group] = at_argument(inner, blamed, argument, child_cause)
                 if _is_module_at_fault(blamed.failure, argument.module, rules):
                     found[group] = replace(found[group], child_violation=with_fix_locations(inner).violation)
-    # A violation goes to the end if the child module reports its cause too.
+    # List the violations that only this call reveals first, then those that also have a finding in the child module.
     return sorted(found.values(), key=lambda reported: reported.child_code is not None)
 
 
@@ -146,8 +146,10 @@ def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable
 def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> ChildCause | None:
     """Returns the cause of the finding that `failure` gets when the child module is checked without this call.
 
-    Returns None if there's no such finding. With nested calls, the finding in the innermost module wins. The `calls` of
-    the returned cause start at `caller`.
+    Returns None if there's no such finding. With nested calls, the finding in the innermost module wins.
+
+    The result's `cause.calls` names the `module` blocks that lead from `caller` to the cause.
+    For example, it's `("web", "disk")` if `caller` calls `web`, `web` calls `disk`, and the cause is in `disk`.
     """
     call = failure.attribute.calls[0].name
     child = local_module(caller, [call])

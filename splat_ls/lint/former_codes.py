@@ -22,7 +22,7 @@ from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Tuple, has_splat
 
 _BY_WORLD: Final = {
-    # The key is `(world, whether a value is missing)`.
+    # The key is `(world, lacks_value)`, where `lacks_value` means that the failing value is null, empty or missing.
     (World.PLAN, False): "fails-by-default",
     (World.CALL, False): "type-mismatch",
     (World.CALL, True): "fails-by-default",
@@ -88,7 +88,8 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A wrong key from a loop used to be a type mismatch: `[for zone in local.zones : x[zone]]`.
             yield "type-mismatch"
         case FailureSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
-            # A failing splat used to be inferred as a list, so the use of that list was reported: `"id-${x[*].id[0]}"`.
+            # A splat with a failing step used to be inferred as a list, so it was reported where a list isn't allowed.
+            # For example, `"id-${x[*].id[0]}"` was a `splat-in-string`. Today, the failing `[0]` is reported instead.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
             # Before `init`, a remote module's output wasn't known to be a map, so only the splat's use was reported.
@@ -104,8 +105,9 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A legacy splat of a map with no steps after it used to be a `map-splat`: `merge(module.site.*...)`.
             yield "map-splat"
         case NodeContext(node=Tuple()) if violation.cause and violation.cause.is_here:
-            # A fallback `[]` that should be `{}` is a `type-mismatch` today: `settings = on ? jsondecode(…) : []`.
-            # The finding used to be at `local.settings.size`, for reading an attribute of a list.
+            # A fallback `[]` that should be `{}` used to be reported where the value is read, as a `missing-splat`.
+            # For example, with `settings = on ? jsondecode(…) : []`, the finding was at `local.settings.size`.
+            # Today, the finding is a `type-mismatch` at the `[]` itself.
             yield "missing-splat"
         case NodeContext() if code == "missing-splat" and context.consuming_function in _FORMERLY_TYPE_MISMATCH:
             # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`.

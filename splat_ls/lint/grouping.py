@@ -19,7 +19,10 @@ from splat_ls.text.record import replace
 from splat_ls.text.span import Offset
 
 Repair: TypeAlias = Callable[[Offset, Finding], Finding]
-"""A callback that gets `(start of a section, finding)`, and returns the finding with the fixes that edit its cause."""
+"""A callback that builds the fixes for a finding's cause, and returns the finding with those fixes.
+
+The `Offset` is the start of the finding's section.
+"""
 
 
 def group_key(section_start: Offset, cause: SharedCause) -> Hashable:

@@ -19,15 +19,18 @@ class Message(Record):
     files: tuple[str, ...] = ()
     """The tfvars files whose values cause the failure."""
     other_files: tuple[str, ...] = ()
-    """The tfvars files with which the code fails for another reason, or at another use."""
+    """More tfvars files that cause a failure. The message lists them after "it also fails with".
+
+    They aren't in `files` because their failure has a different reason, or is at another use of the same cause.
+    """
     defaults: tuple[str, ...] = ()
     """The variables whose defaults cause the failure. They're only named if `files` and `condition` are empty."""
     needs_arguments: bool = False
-    """Whether the failure depends on the arguments that this module passes to a child module.
+    """Whether to blame the arguments of a `module` block, with the prefix "With the arguments of the module".
 
-    That's assumed if the code only fails in a plan, but none of this module's variables causes the failure.
-    Child modules only get their arguments in a plan. For example, `upper(module.net.x)` only fails there if the output
-    `x` returns an untyped variable, and the call sets that variable to `["a"]`.
+    This flag is set if the code fails only in `World.PLAN`, and no variable of the checked module causes the failure.
+    The arguments are then the likely cause, because a child's outputs are only evaluated with arguments in a plan.
+    For example, `module.net.vpc.id` fails if the call passes `create = false`, which makes the output `vpc` null.
     """
 
     def __str__(self) -> str:

@@ -85,8 +85,9 @@ def _findings(
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
             place = place_in_type(violation.context)
             if isinstance(violation.subject, FailureSite):
-                # This is a `type-mismatch`. If its cause is a typo in a required key, that key is underlined.
-                # Earlier releases underlined the object's first line, so an ignore comment there has to keep working.
+                # Let an ignore comment on an object's first line hide the object's `type-mismatch`, even if the finding
+                # underlines a misspelled required key further down. Earlier releases underlined the first line, so
+                # that's where existing ignore comments are.
                 if comments.hides(rule.code, [_short_span(violation.context).start]):
                     continue
             elif fixes:

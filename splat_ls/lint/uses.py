@@ -29,8 +29,9 @@ def uses_in(
 ) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
-    A finding without a `cause` counts as a use of its `as_cause`. For example, if `var.hosts[*].nmae` also makes a call
-    to this module fail, the caller's finding has that cause. An ignore comment at `nmae` then hides both findings.
+    If a finding has no `cause`, it's yielded with `cause` set to `as_cause`, which links it to findings in callers.
+    For example, suppose that `var.hosts[*].nmae` in `module` also makes a call to `module` fail. The findings at `nmae`
+    and at the call then share a cause, so an ignore comment at `nmae` hides both.
     """
 
     def find(attribute: AttributeContext) -> list[Finding]:
@@ -60,7 +61,8 @@ def uses_in(
 def files_with_uses(cause: SharedCause, module: Module) -> Iterator[tuple[str, Module, SharedCause]]:
     """Yields `(path, module, cause)` for each file that can have uses of `cause`, also in child modules.
 
-    Each yielded cause is relative to the yielded module. A cause that's confined to one block yields nothing.
+    For a child module, the yielded cause's `calls` start at that child: `("net", "vpc")` becomes `("vpc",)` in `net`.
+    Yields nothing if `cause.address` is None, because all uses are then in one top-level block.
     """
     if cause.address is None:
         return
@@ -68,6 +70,6 @@ def files_with_uses(cause: SharedCause, module: Module) -> Iterator[tuple[str, M
         yield path, module, cause
     if cause.calls:
         child = module.child(cause.calls[0])
-        # The cause was found by following this call.
+        # `child` exists, because `cause.calls` only lists calls that were followed to find the cause.
         assert child
         yield from files_with_uses(replace(cause, calls=cause.calls[1:]), child)

@@ -30,7 +30,10 @@ class Keyless(Record):
 
 InstanceKey: TypeAlias = str | int | Keyless
 InstanceKeys: TypeAlias = tuple[InstanceKey, ...]
-"""The key or position of an instance in each block, outermost first."""
+"""Identifies an instance, with one key for each repeated block around it, outermost first.
+
+For example, `("web", 0)` is the first iteration of a `dynamic` block over a list, inside `aws_instance.vm["web"]`.
+"""
 
 MAX_LISTED: Final = 100
 """The most instances to evaluate one by one. The rest are only covered by the inference of all instances at once."""
@@ -64,8 +67,10 @@ def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instanc
 def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
     """Returns the instances in which `node` can have different values.
 
-    Listing stops at the innermost block whose `each`, `count` or iterator `node` uses. Deeper blocks don't affect
-    the value of `node`. If a block's instances are unknown, one `Instance` with an empty `bound` stands for them all.
+    Inner blocks are left out if `node` doesn't use their `each`, `count` or iterator, because they can't affect `node`.
+    For example, `each.key` in a `dynamic "ingress"` block gets one `Instance` per resource instance, not per `ingress`.
+
+    If a block's instances are unknown, one `Instance` with an empty `bound` stands for them all.
     """
     arguments = repetition_arguments(module, repeating_blocks(placed))
     repetitions = [repetition for repetition in arguments if repetition.attribute.name != "enabled"]
@@ -98,7 +103,10 @@ def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: 
 
 
 def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[InstanceKey, Mapping[str, Value]]]:
-    """Yields `(key, bound names)` for each instance of a block. `deciding` is the value of `repetition`."""
+    """Yields the key and the bound names of each instance of a block, such as `(0, {"count": …})`.
+
+    `repetition` is the block's `count`, `for_each` or `enabled` argument, and `deciding` is that argument's value.
+    """
     if deciding.is_secret:
         # Listing the instances could reveal the secret, because the keys that are built below aren't marked as secret.
         return

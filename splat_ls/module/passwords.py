@@ -26,7 +26,7 @@ def is_secret_name(name: str) -> bool:
 
 
 def has_password(module: Resolver, variable: str) -> bool:
-    """Returns whether `without_passwords` changes the value that a tfvars file gives a variable."""
+    """Returns whether the value of `variable` in tfvars is or contains a likely password."""
     in_tfvars = module.declaration(tfvars_address(variable))
     written = in_tfvars.expression("value") if in_tfvars else None
     if written is None:

@@ -27,7 +27,8 @@ class SharedCalls:
 
     def __init__(self) -> None:
         self._results: dict[Hashable, dict[Hashable, object]] = {}  # By attribute, then by key.
-        self._numbers: dict[Value, int] = {}  # By identity, so that each value's content is only hashed once.
+        # Memoizes `number_of`, so that each value's content is only hashed once. A `Value` itself hashes by identity.
+        self._numbers: dict[Value, int] = {}
         self._numbers_by_content: dict[Hashable, int] = {}
 
     def result(self, key: Hashable, compute: Callable[[], T], attribute: Hashable) -> T:

@@ -132,11 +132,11 @@ def _at_key(literal: NodeContext, type_: Type, item: ObjectItem, message: str, m
     assert name is not None
     span = literal.span(item.key)
     rename = rename_key(literal, item, meant) if meant else None
-    # Extra keys with the same name share a cause, so a list of objects that all have that key gets one finding.
-    # One edit of the variable's type can add that key for all objects. A typo has no shared cause, because it has to be
-    # corrected in each object.
-    # `declared` tells the object types within one variable apart. For example, an extra `zone` in both `vm.disk` and
-    # `vm.nic` gets two findings.
+    # Give extra keys with the same name one cause, because adding that name to the variable's type repairs all of them.
+    # For example, a list of objects that each have an extra `zone` gets one finding.
+    # Don't group typos, because each typo needs its own edit.
+    # The cause includes the names in `declared`, so that keys of different object types aren't grouped. For example,
+    # an extra `zone` in both `vm.disk` and `vm.nic` gets two findings.
     declared = type_.attributes or {}
     cause = None if meant else SharedCause(None, (literal.placed.attribute.name, name, *declared))
     return Violation(literal.attribute.context_of(item.value), message, fixes=[rename], span=span, cause=cause)

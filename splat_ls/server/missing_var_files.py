@@ -33,8 +33,9 @@ def warn_of_missing_var_files(workspace: Workspace, modules: Iterable[str], noti
 
 
 def _modules(workspace: Workspace, module: str) -> Iterator[str | None]:
-    """Walks the folders that may share the settings of `module`, and yields the module folder of each.
+    """Yields the folders of the modules that may have the same settings as `module`.
 
+    The search starts at the folder of `module`'s settings file, or at the workspace's roots if there's no such file.
     Yields None for a folder without Terraform files, so that the search can pause at any folder.
     """
     settings_file = workspace.all_settings.file_for(module)

@@ -79,10 +79,10 @@ class Notices:
         return topic in self._seen
 
     def settle(self, topic: tuple[str, str]) -> None:
-        """Records that a slow check is done, whether or not it led to a warning. `is_settled` then returns true.
+        """Marks the slow search named by `topic` as finished, whether or not the search led to a warning.
 
-        `topic` identifies the check. For example, `("prod.tfvars", "var-files")` stands for the check that some module
-        has the file `prod.tfvars`, which the setting `var-files` lists.
+        Callers test `is_settled(topic)`, so that they only search once per session. For example, the topic
+        `("prod.tfvars", "var-files")` names the search for the file `prod.tfvars`, which the setting `var-files` lists.
         """
         self._seen.add(topic)
 

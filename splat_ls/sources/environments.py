@@ -25,7 +25,11 @@ ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed, or `set_anywhere` changes."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
-"""A file such as `backend.tfvars` that has one of these settings configures a backend, and isn't an environment."""
+"""The settings that mark a tfvars file as a backend configuration rather than an environment.
+
+A setting only counts if `TfvarsFile.name` contains "backend", and the module has no variable named like the setting.
+An example is `bucket = "state"` in `envs/dev/backend.tfvars`, if the module has no `var.bucket`.
+"""
 _ASSIGNED_NAME: Final = re.compile(r'(?m)^([ \t]*)\{?"?([\w-]+)"? *[=:]')
 
 Values: TypeAlias = Mapping[str, Declaration]

@@ -20,9 +20,10 @@ class Interface(Record):
 
     trees: Mapping[str, Tree]
     is_same_attribute: Callable[[Attribute, Attribute], bool] = operator.is_
-    """Compares two attributes. The default is identity, because cached values refer to an attribute's nodes.
+    """Compares two attributes. By default, both must be the same object, and equal text isn't enough.
 
-    An edit preserves the identity of the attributes that it doesn't touch.
+    That's because cached values point at an attribute's nodes, and an attribute that's parsed again may get new nodes.
+    An edit between attributes still gives an equal key, since `Tree.edited` reuses the unchanged `Attribute` objects.
     """
 
     def __eq__(self, other: object) -> bool:

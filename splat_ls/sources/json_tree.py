@@ -1,4 +1,7 @@
-"""Reads the declarations in JSON files. Attributes have real file offsets only in `.tfvars.json` files.
+"""Reads the declarations in JSON files.
+
+In a `.tfvars.json` file, each attribute has its real offset in the file. In a `.tf.json` file, every block and
+attribute has the offset 0, so use `key_span` to find a declaration in the text.
 
 Source: Terraform's manual, "JSON Configuration Syntax", and HCL's json/spec.md.
 """

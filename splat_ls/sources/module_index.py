@@ -60,7 +60,11 @@ class ModuleCall(Record):
 
 
 class ModuleIndex:
-    """`trees` are the files that declare something, by path, in the order the engine reads them."""
+    """The declarations in all files of a module, by address.
+
+    `trees` maps the path of each file that can declare something to its tree, in the order the engine reads the files.
+    `older` is the index from before an edit. Its declarations are reused for the unchanged sections.
+    """
 
     def __init__(self, trees: Mapping[str, Tree], tool: Tool, older: ModuleIndex | None = None) -> None:
         self.trees = trees
@@ -166,7 +170,10 @@ class ModuleIndex:
 
     @cached_property
     def redeclarations(self) -> Mapping[Block, list[Declaration]]:
-        """All but the first declaration of each address, by top-level block. Those in override files count too."""
+        """Maps a top-level block to those of its declarations that repeat the address of an earlier declaration.
+
+        Declarations in override files are included, although they're allowed to repeat an address.
+        """
         counts = Counter(
             declaration.address
             for file in self._files.values()
@@ -270,7 +277,7 @@ class _FileIndex:
     def _closed_early(self) -> frozenset[Section]:
         """The sections whose block may have closed too soon.
 
-        The sign is a `}` or an argument outside of any block. The suspect is the last declaration before that code.
+        A `}` or an argument outside of any block is probably the rest of the nearest declaring block above it.
         For example, if the line `validation {` is deleted, the validation's `}` closes the variable instead.
         """
         sections = set()
@@ -313,7 +320,8 @@ class _FileIndex:
             if declaration.block.labels:
                 parts.append(declaration.block)
             else:
-                # A local's `arguments` hold only that local. Its `block` would also change when a neighbour is edited.
+                # For a single attribute, such as a local, compare `arguments`, which holds only that attribute.
+                # `declaration.block` is the whole `locals` block, so it also changes when another local is edited.
                 parts.append(declaration.arguments)
         return parts
 

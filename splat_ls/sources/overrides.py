@@ -35,7 +35,10 @@ def _replaces(override: Block, placed: PlacedAttribute) -> bool:
 
 
 def _nested_types(block: Block) -> Iterator[str]:
-    """Yields the types of a block's nested blocks. Attribute names are included, since they may be blocks in JSON."""
+    """Yields the types of a block's nested blocks, and the names of its attributes.
+
+    Attributes are included because a nested block in a JSON file, such as `"ingress": { … }`, is read as an attribute.
+    """
     yield from map(_generated_type, block.blocks)
     yield from (attribute.name for _, attribute in block.attributes)
 

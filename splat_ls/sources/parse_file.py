@@ -21,7 +21,7 @@ def parse_file(path: str, text: str) -> Tree:
 
 
 def parse_tfvars(path: str, text: str) -> DataTree:
-    """Returns a tree that has the values of a tfvars file in one block."""
+    """Parses a tfvars file into a tree with one synthetic `tfvars` block, which has an attribute for each value."""
     # Replace a byte order mark with a space, so that offsets stay the same.
     code = f" {text[1:]}" if text.startswith("\ufeff") else text
     # A file without a known extension, such as a pipe, is JSON if it starts with `{`. OpenTofu uses the same rule.

@@ -40,7 +40,7 @@ M_co = TypeVar("M_co", bound=_HasSources, covariant=True)
 
 
 class Sources(Generic[M_co]):
-    """A module's files between two edits, which are read on first use.
+    """A snapshot of a module's files. The files are read on first use, and each edit creates a new `Sources`.
 
     `load` returns the child module for a call, or None if that module is missing. `M_co` is `Module`, which this layer
     can't import.
@@ -79,7 +79,11 @@ class Sources(Generic[M_co]):
 
     @cached_property
     def tfvars(self) -> Mapping[str, Tree]:
-        """The tfvars files of all plans, by path."""
+        """The tfvars files that any plan uses, by path.
+
+        That includes the files that every plan loads, such as `terraform.tfvars`, and the file of each checked
+        environment, such as `prod.tfvars`.
+        """
         loaded = {path: tree for path, tree in self.index.trees.items() if holds_values(tree)}
         return loaded | {file.path: file.tree for file in self.environments.checked_files}
 

@@ -40,8 +40,8 @@ class TemplateFile(Attribute):
     def value(self) -> Expression | None:
         """The parsed template, or None on a syntax error.
 
-        Literal text can't fail, so one space stands in for all of it.
-        splat-ls only looks for a template's failures, and never renders it.
+        The literal text is removed, and one space is appended instead: `IDs: ${ids}!` becomes `${ids} `.
+        The text isn't needed, because it can't fail, and splat-ls only checks a template without rendering it.
         """
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:

@@ -1,4 +1,4 @@
-"""From full to legacy splat: `x[*].a[0]` is `x.*.a.0`. For modules that also support old versions."""
+"""Rewrites a full splat for the code action "Convert to a legacy splat": `x[*].a[0]` becomes `x.*.a.0`."""
 
 from __future__ import annotations
 

@@ -63,7 +63,7 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
         if all(error.kind is not ParseErrorKind.STRUCTURE for error in errors):
             yield from errors
             continue
-        # Report only the first broken value or structure. Errors of the other kinds are just symptoms.
+        # Report only the first `VALUE` or `STRUCTURE` error of the block, because the other errors may be its symptoms.
         # For example, a missing `}` merges two blocks, so an argument that both have seems to be set twice.
         first = next(error for error in errors if error.kind in (ParseErrorKind.VALUE, ParseErrorKind.STRUCTURE))
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
@@ -81,7 +81,9 @@ def _merge_conflict(text: str, errors: Sequence[ParseError]) -> ParseError | Non
 
 
 def _by_top_level_block(tree: Tree, skip: Collection[Offset]) -> Iterator[list[ParseError]]:
-    """Yields the errors in groups, in parsing order. Each unindented block starts a new group.
+    """Yields a list of errors for each top-level block. Only an unindented block starts a new list.
+
+    The errors are in source order, except that "This block isn't closed" follows the errors inside that block.
 
     Grouping by section wouldn't work: an extra `}` ends a section early, and the rest of the block lands in the
     following sections.

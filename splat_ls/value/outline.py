@@ -104,7 +104,7 @@ def single_line(outline: Outline, width: int) -> str:
 def lay_out(outline: Outline, *, width: int, height: int) -> str:
     """Renders an outline on one line if it fits, and otherwise with one entry per line, in at most `height` lines."""
     if isinstance(outline, str):
-        # Allow a string three times the width, because it can wrap when it's displayed.
+        # A string may be up to three times as long as `width`, because the text can wrap when it's displayed.
         return single_line(outline, width * 3)
     if len(str(outline)) <= width or height < _MIN_HEIGHT:
         return single_line(outline, width)

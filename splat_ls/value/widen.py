@@ -98,7 +98,8 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
             # because that member may turn out to be a duplicate.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
-    # `untyped=True` says that the engine may give the elements no type at all, as it does for the empty `tolist([])`.
+    # Set `untyped=True`, which means "`element_type`, or no type at all", because an empty collection may have no
+    # element type. For example, `tolist([])` has none.
     type_ = one_of(kinds, replace(element_type, untyped=True))
     return replace(result, type=replace(type_, untyped=value.type.untyped))
 

@@ -1,6 +1,6 @@
 """Finds the remote modules that `init` has installed, from its manifest `.terraform/modules/modules.json`.
 
-Source: the package `modsdir` of the engines.
+The manifest's format is defined by the Go package `modsdir` in Terraform and OpenTofu.
 """
 
 from __future__ import annotations

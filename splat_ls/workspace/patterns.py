@@ -33,9 +33,9 @@ class Patterns:
     def excludes_entry(self, path: str) -> bool | None:
         """Returns whether the last glob that matches `path` excludes it, or None if no glob matches.
 
-        This method is for `.gitignore` files. Like Git, the caller has to ask about each parent folder separately.
-        So unlike `excludes`, this method skips a glob that only matches a parent folder of `path`.
-        For example, `!build/` doesn't re-include `build/a.tf` in Git, although it does in pathspec.
+        This method is for `.gitignore` files. Unlike `excludes`, it skips a glob that only matches a parent folder,
+        because Git decides about each folder separately. So the caller must also ask about each parent of `path`.
+        For example, `!build/` doesn't re-include `build/a.tf` in Git, although pathspec matches that glob to the file.
         """
         relative = self._relative(path)
         parent = relative[: relative.rstrip("/").rfind("/") + 1]
@@ -43,6 +43,7 @@ class Patterns:
             if "/" not in line.rstrip("/ "):
                 is_excluded = glob.check_file(relative.removeprefix(parent)).include
             elif "**" in line or glob.check_file(parent).include is None:
+                # A glob with `**` is never skipped, because it can match both a folder and its files, as `a/**` does.
                 is_excluded = glob.check_file(relative).include
             else:
                 continue

@@ -15,7 +15,7 @@ from splat_ls.workspace.git import ignore_test, repository_root
 from splat_ls.workspace.patterns import relative_path
 
 MAX_TEMPLATE_SIZE: Final = 1_000_000
-"""In bytes. Public code has OpenAPI templates of several hundred kilobytes."""
+"""The size of the largest template to read, in bytes. Real projects have OpenAPI templates of several hundred KB."""
 
 
 class Templates:

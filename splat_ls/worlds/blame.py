@@ -137,16 +137,22 @@ def _is_evident_cause(argument: Value, failure: ChildFailure) -> bool:
         # For a "known after apply" failure, blame an argument that may contain such a value, like a resource's ID.
         return argument.computed_within is not Tristate.NO
     if site.failure.kind.is_about_type:
-        # For a type error in the result of a splat or `for`, blame an argument that contains such a result.
+        # If the failing operation uses the result of a splat or `for`, blame an argument that contains the result of
+        # any splat or `for`. For example, the call passes `id = aws_subnet.a[*].id`, and `upper(var.id)` fails.
         return argument.provenance_within is not None and site.provenance is not None
-    # For a missing instance or a splat that's too short, blame an argument that's false, 0 or an empty splat.
+    # Blame an argument that's "off" if the failing code reads a missing instance, or the result of a splat or `for`.
+    # An argument is off if it's false or 0, as in `create_nat = false`. It's also off if it or one of its members
+    # derives from a splat or `for` and has no data, as in `ids = aws_eip.nat[*].id` when `nat` has no instances.
     has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))
     is_off = argument.data in (False, 0) or has_empty_splat
     return is_off and (is_switched_off(site) or site.provenance is not None)
 
 
 def _variables_read(attribute: ChildAttribute, module: Module) -> set[str]:
-    """Returns the names of a module's variables that an attribute can depend on, maybe through a call."""
+    """Returns the names of the variables of `module` that `attribute` may depend on.
+
+    If `attribute` is in a module that `module` calls, every variable that the call's block reads is included.
+    """
     readers: Sequence[PlacedAttribute] = [attribute.placed]
     if attribute.calls:
         readers = list(attributes_in(attribute.calls[0].block))

@@ -46,9 +46,9 @@ class BlamedFailure(Record):
         return is_absence(site) or is_short_splat
 
     def site_in(self, caller: Module) -> FailureSite:
-        """Evaluates the failure again with `caller`'s values, leaving the placeholders unknown.
+        """Returns the failure's site, evaluated again with the values that `caller` passes. Placeholders are unknown.
 
-        `self.failure` comes from a cache that's shared with other callers, and with earlier versions of this caller.
+        Build messages from this site, because `self.failure` is cached, and may have been computed for another caller.
         """
         inner = self.failure.attribute
         attribute = inner.evaluated_from(without_placeholders(self.failure, caller))

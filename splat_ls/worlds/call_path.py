@@ -1,4 +1,7 @@
-"""Names an attribute of a called module, so that it can be evaluated with other arguments."""
+"""Identifies an attribute of a child module by the path of module calls that leads to the attribute.
+
+The path can be followed from any variant of the caller, to evaluate the same attribute with different module arguments.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +38,7 @@ class CallStep(Record):
         Only use this if `Module.called` has already found the child, for `caller` or another variant of `caller`.
         """
         called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)
-        assert called  # Variants only differ in their values.
+        assert called  # `Module.called` has found the child before, and all variants of `caller` have the same calls.
         return called
 
     def shared(self, caller: Module, key: Hashable, compute: Callable[[], T]) -> T:

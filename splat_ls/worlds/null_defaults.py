@@ -39,9 +39,10 @@ def _is_only_tested(reference: NodeContext, operand: NodeContext) -> bool:
 
 
 def null_cause(context: NodeContext, null: Expression) -> SharedCause | None:
-    """Returns the cause that groups the failures due to the same null variable, or the same attribute of a variable.
+    """Returns a `SharedCause` that groups all failures caused by the same null value.
 
-    `null` is the expression whose value is null, such as `var.backup`. Returns None if `null` refers to anything else.
+    `null` is the expression whose value is null. Returns None unless `null` refers to a variable or to an attribute of
+    a variable, such as `var.backup` or `var.backup.schedule`.
     """
     root, *steps = resolved_path(context.module, null)
     names = [step for step in steps if isinstance(step, str)]

@@ -40,7 +40,7 @@ def plan_failures(attribute: AttributeContext) -> Iterator[FailureSite]:
 
 
 def _fails_in_general(site: FailureSite, attribute: AttributeContext) -> bool:
-    """Returns whether a failure also happens without the defaults, and so has a finding already."""
+    """Returns whether the failure at `site` already has a finding, because `attribute` fails there for any caller."""
     for general in failure_sites(attribute):
         is_same = general.failure.operation == site.failure.operation
         # An operator only needs one finding. In `var.name + "-copy"`, `"-copy"` is already reported for every caller,

@@ -62,7 +62,7 @@ def _state(module: Module, variable: str) -> str | None:
     if value.length == 0 or value.data == "":
         return "empty"
     if "…" in text:
-        return None  # It's cut off, or partly unknown.
+        return None  # `shown` has abbreviated the value to fit `_WIDTH`.
     # Null and bools are shown without backticks. So are 0 and 1, which equal False and True in Python.
     reads_as_word = value.data in (None, True, False)
     return text if reads_as_word else as_code(text)

@@ -101,7 +101,8 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
             fillers.append(key)  # The entry distinguishes no more rows than the kept entries do.
         elif keep(key, least_room=_MIN_WIDTH if is_first else _MIN_ROOM):
             alike = still_alike
-    # A row is full as soon as one filler doesn't fit. Trying every element of a long list would take most of a second.
+    # Stop adding fillers to a row after the first filler that doesn't fit. A later filler might fit, but trying every
+    # element of a long list would take most of a second.
     full_rows: set[str] = set()
     for key in fillers:
         if full_rows.isdisjoint(columns[key]) and not keep(key, least_room=_MIN_FILLER_ROOM):
@@ -129,7 +130,8 @@ def _varying_columns(groups: Mapping[str, Group]) -> dict[_Key, dict[str, Outlin
         if isinstance(key, int):
             return missing, key
         width = max(map(len, texts[key]))
-        # Prefer the attribute with the least width per distinct value, such as `size = 5` over a long `description`.
+        # Prefer an attribute that's short and has many distinct values, because it tells more rows apart in less room.
+        # For example, `size = 5` comes before a long `description`.
         return missing, width / len(texts[key])
 
     keys = sorted(varying, key=rank)

@@ -1,4 +1,7 @@
-"""Traces the elements of a collection back through the code that only selects them or makes them optional."""
+"""Describes where the elements of a collection come from, looking through filters, conversions and empty fallbacks.
+
+For example, the elements of `var.on ? toset(var.zones) : []` come from `var.zones`.
+"""
 
 from __future__ import annotations
 

@@ -32,7 +32,7 @@ class Explanation(Record):
     equivalent: str | None = None
     """Other code with the same meaning.
 
-    For a mistake, this is only set if a legacy splat is at fault. It's then the `for` that shows what the splat does.
+    If `is_mistake` is true, only a legacy splat has an `equivalent`: the `for` that shows what the splat really does.
     """
     shape: Shape = field(default_factory=Shape)
     is_mistake: bool = False
@@ -98,7 +98,8 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
     # For example, `hosts[*].disk[*].size` fails if one host has a `disk` object and another host's `disk` is null.
     if splat and context.value(splat).error:
         return None
-    # Also reject a splat that fails in the plan, where an untyped source turns out to be a map.
+    # Also reject a splat that fails because a default or a tfvars value makes the loop's source a map.
+    # `map-splat` would report that splat. An example is `var.jobs[*].id`, with no `type` and a map as the default.
     if splat and context.in_plan.value(splat).error and context.in_plan.value(loop.source).is_map:
         return None
     return code
@@ -119,7 +120,7 @@ def _assumptions(loop: NodeContext, splat: str) -> list[str]:
 
 
 def _wrapped_map(splat: Splat) -> Explanation:
-    """Explains the splat of a map, which may be on purpose: `concat(var.tags[*], [])`."""
+    """Explains the splat of a map, which wraps the map in a list, perhaps on purpose."""
     if splat.site.each_steps or splat.site.rest or splat.site.outer:
         return Explanation(f"{source_phrase(splat)} is a map, not a list")
     source = splat.source_text

@@ -1,4 +1,7 @@
-"""Writes an explanation as the text of a hover. The playground's panel parses the Markdown."""
+"""Writes an explanation as the text of a hover.
+
+If you change the labels or the layout, check the playground's `editors/web/src/panel.ts`, which parses this text.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,10 @@ from splat_ls.value.outline import lay_out
 _WIDTH: Final = 76
 _HEIGHT: Final = 24
 _POPUP_HEIGHT: Final = 10
-"""How many lines of code VS Code shows under a label without scrolling. A paragraph break uses half a line."""
+"""How many lines of code fit in VS Code's hover popup without scrolling, below a one-line label such as "Value:".
+
+`_Page.visible_room` counts each gap between paragraphs as half a line.
+"""
 _MIN_TABLE_HEIGHT: Final = 4
 _BLOCK_FRAME: Final = 3
 """The lines around a block: its label and two fences."""

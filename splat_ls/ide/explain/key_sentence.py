@@ -36,7 +36,11 @@ def key_sentence(collection: NodeContext) -> str | None:
 
 
 def _building_loop(collection: NodeContext, seen: frozenset[Hashable] = frozenset()) -> NodeContext | None:
-    """Returns the `for` that builds the keys, through locals, filters, conversions and nested loops."""
+    """Returns the `for` that builds the keys of `collection`, or None if there's no such loop.
+
+    The search follows locals, calls such as `toset` and `flatten`, and loops that keep a map's keys.
+    For `{ for k, v in local.hosts : k => v if v.on }`, it prefers the `for` that builds `local.hosts`.
+    """
     collection = through_locals(nonempty_branch(through_locals(collection)))
     if collection.identity in seen:
         return None  # Locals may form a cycle.

@@ -312,9 +312,10 @@ def _has_empty_branch(loops: Sequence[_Loop]) -> bool:
 
 
 def _nested_loops(context: NodeContext, through: str | None = None) -> list[_Loop]:
-    """Returns the directly nested loops that start at a node, outermost first. A loop that builds a map is the last.
+    """Returns the directly nested loops that start at a node, outermost first.
 
     The search looks into `on ? [for …] : []`, and into calls to the function named `through`.
+    The search stops at a loop that builds a map: the result includes that loop, but not the loops in its body.
     """
     match node := context.node:
         case For(braces=True):

@@ -160,10 +160,11 @@ def _findings(context: NodeContext) -> Sequence[Finding]:
 
 
 def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
-    """Returns `finding` with the fix for its shared cause.
+    """Returns `finding` with its fix added, if that fix edits the shared cause instead of the failing use.
 
-    `_findings` leaves that fix out, because validating it for every use would be slow. So the attribute is checked
-    again, for this use alone.
+    `_findings` omits such a fix, because validating the same edit for every use would be slow.
+    To get the fix, this function checks `attribute` again, but only within `finding.span`.
+    For example, if one mistake in a local makes ten expressions fail, the fix for all ten is an edit of the local.
     """
     if finding.cause is None or not finding.cause.has_repair:
         return finding
@@ -172,7 +173,11 @@ def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
 
 
 def _makes_fail(site: FailureSite, context: NodeContext) -> bool:
-    """Returns whether a failure makes a node fail, with no `try`, `can` or conditional in between."""
+    """Returns whether the failure at `site` makes the enclosing node `context` fail.
+
+    The result is true if `context` evaluates to an error, or if no `try`, `can` or conditional lies between the two.
+    For example, a failure in `x.nmae` makes `upper(x.nmae)` fail, but not `try(x.nmae, "")`.
+    """
     if isinstance(context.node, Expression) and context.value().error:
         return True
     failing = context.attribute.context_of(site.failure.node)

@@ -37,13 +37,13 @@ def explain_for_each(for_each: NodeContext) -> Explanation:
 
 
 def explain_dynamic_block(for_each: NodeContext) -> Explanation:
-    """Returns what a `dynamic` block is repeated for."""
+    """Explains a `dynamic` block by describing the collection that it iterates over."""
     name = code_span("".join(for_each.placed.blocks[-1].labels))
     return _explain_repeated(f"{name} block", for_each)
 
 
 def explain_template_loop(context: NodeContext, loop: TemplateFor) -> Explanation:
-    """Returns what a `%{ for }` repeats its text for, and how often."""
+    """Explains a `%{ for }` by naming the collection that it iterates over, and the number of iterations."""
     source = context.inside(loop.source).unwrapped
     if mistake := find_mistake(context):
         return Explanation.of_mistake(mistake)

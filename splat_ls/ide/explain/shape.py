@@ -102,7 +102,10 @@ def is_worth_evaluating(context: NodeContext) -> bool:
 
 
 def is_more_than_literal(node: Node) -> bool:
-    """Returns whether a node is more than a literal."""
+    """Returns whether a node contains a traversal, call, loop, conditional or binary operator.
+
+    A bare name doesn't count. For example, the result is true for `[var.name]`, but false for `["a"]` and `"${name}"`.
+    """
     return any(isinstance(part, Traversal | Call | For | TemplateFor | Conditional | Binary) for part in walk(node))
 
 
@@ -169,8 +172,8 @@ def _as_written(plans: Plans) -> Planned | None:
     if not any(view(value) for value in written.values if not value.is_null):
         return None
     table = written.table(view)
-    # The label says "each instance" because equal values are shown once. Otherwise, an argument's `["sg-1"]` would look
-    # like the value of the whole splat.
+    # The label says "each instance" so that one instance's value isn't mistaken for the result of the splat.
+    # For example, if three instances all set the argument to `["sg-1"]`, the table shows `["sg-1"]` only once.
     label = "As written in each instance"
     if table.label != "Value":
         label += f", {as_clause(table.label)}"

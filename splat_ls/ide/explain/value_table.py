@@ -44,7 +44,10 @@ class Listing(Record):
 
     environments: tuple[str, ...]
     cells: Mapping[InstanceKeys, Cell]
-    """The value in each instance or iteration. If one cell stands for the whole listing, its key is `()`."""
+    """The value in each instance or iteration.
+
+    A listing that's shown as one row without instance keys has the single key `()`, as in `dev = (no instances)`.
+    """
     row_count: int = 1
     """The number of instances or iterations, including those that weren't evaluated."""
     may_have_more: bool = False
@@ -181,7 +184,8 @@ def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
         left_by_others = width - (sum(lengths) - length)
         room = max(left_by_others, width // len(levels))
         for row, code in enumerate(distinct_lines(codes, room)):
-            if code:  # A loop over an unknown source adds no key.
+            # `code` is "" if this row has fewer keys than another, because a loop over an unknown source adds no key.
+            if code:
                 lines[row] += f"[{code}]"
     return lines
 

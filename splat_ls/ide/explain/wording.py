@@ -124,7 +124,7 @@ def path_code(path: str) -> str:
 
 
 def ordinal(index: int | None) -> str | None:
-    """Returns the word for the element at an index, None if people would use a number."""
+    """Returns "first" to "fifth" for the indexes 0 to 4, and None for any other index."""
     return _ORDINALS[index] if index is not None and 0 <= index < len(_ORDINALS) else None
 
 

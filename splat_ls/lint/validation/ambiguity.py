@@ -75,14 +75,15 @@ def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether the step after the splat of a map may be meant as a key of the map.
+    """Returns whether the `port` in `map[*].port` may be meant as a key of the map, not as an attribute of its values.
 
-    `[*]` wraps a map in a list, so the next step reads from the map itself. For example,
-    `merge(local.defaults, var.untyped)[*].port` works if a caller passes a map with the key `port`.
+    `[*]` wraps a map in a list, so `.port` reads from the map itself, and a fix could break working code.
+    For example, `merge(local.defaults, var.untyped)[*].port` works if a caller passes a map with the key `port`.
     """
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.is_instance_map:
+            # A key is only ruled out if the old code fails in the plan, and the fixed code works.
             still_fails = any(after.contains(site.context) for site in failure_sites(after.attribute.in_plan))
             return still_fails or not failures_at(before)
     return False

@@ -109,8 +109,9 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
     if any(is_opaque(use) for use in uses):
         # The expected shape is unknown, as in `jsonencode(x.id)` or an argument of a remote module.
         return True
-    # Validation can't check the callers that read an output either.
-    # But no caller can rely on an output that fails today, either in the code that's being fixed or in its own `value`.
+    # An output counts as an unchecked reader, because validation can't check the module's callers.
+    # The exception is an output that fails before the fix, because no caller can be relying on that output.
+    # The failure can be in `context.attribute`, such as a local that the output reads, or in the output's own `value`.
     if context.attribute.in_plan.inference.failures:
         return False
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
@@ -118,9 +119,10 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
 
 
 def _passes_nothing_to_resource(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a resource gets null or an empty value with the defaults, where the plan used to fail.
+    """Returns whether a fix hides a missing value by passing null or an empty value to a resource.
 
-    An empty argument can be dangerous. For example, a firewall rule without targets applies to all hosts.
+    An empty argument can be dangerous: a firewall rule without targets applies to all hosts.
+    For example, if `x` has no instance in the plan, `x.id` fails, but its fix `one(x[*].id)` silently passes null.
     """
     new = after.in_plan
     if not _is_nothing(new):

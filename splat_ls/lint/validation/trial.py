@@ -50,7 +50,11 @@ def try_fix(subject: NodeContext, fix: Fix) -> Trial | None:
 
 
 def changes_shape(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix writes a collection where the author may have expected something else."""
+    """Returns whether a fix produces a collection whose shape may differ from what the original code suggests.
+
+    For example, `web.id` suggests one ID, so the fix `web[*].id` changes the shape.
+    `map[*].id` already suggests a list of IDs, so the fix `values(map)[*].id` keeps the shape.
+    """
     new = after.value()
     if not new.is_collection:
         return False

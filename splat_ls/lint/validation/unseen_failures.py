@@ -11,11 +11,12 @@ from splat_ls.value.value import Tristate
 
 
 def refers_to_own_block(trial: Trial) -> bool:
-    """Returns whether a fix reads the block that it's written in, which is a cycle.
+    """Returns whether the fixed code refers to its own block in a way that makes a dependency cycle.
 
-    Provisioners and `module` blocks are an exception: the engine lets them name an instance of their own block. There,
-    a fix may keep the instance that the author has picked, so `x[0].nmae` can become `x[0].name`. But a fix must not
-    add a key or a splat, because `x[count.index]` and `x[*]` make the instances wait for each other.
+    Any self-reference is a cycle, except in a `provisioner`, `connection` or `module` block. In those blocks, a
+    reference to a block `x` with `count` or `for_each` must use a key that the author has already written.
+    For example, `x[0].nmae` can become `x[0].name`. But `x.name` can't become `x[count.index].name` or `x[*].name`,
+    because the instances of `x` would then depend on each other.
     """
     keys = set(self_reference_keys(trial.after))
     if not keys:
