@@ -245,9 +245,9 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
         case None:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
-            # Allow a fallback of `[]`: if `x` is null, both `try(x[*].a, [])` and `try([for …], [])` give `[]`.
-            # The two still differ if `x` is a single value. If the type of `x` is unknown, the conversion assumes
-            # a collection, and says so in a remark such as "if it's a list".
+            # A fallback of `[]` hides the difference for null: `try(x[*].a, [])` and `try([for …], [])` both give `[]`.
+            # Single values are left to `_loop_to_splat`. It refuses a known single object before it gets here, and
+            # adds the remark "if it's a list" if the source isn't known to be a collection.
             return False
     return not source.is_collection or _may_be_untyped_null(source)
 

@@ -25,11 +25,7 @@ ENVIRONMENTS: Final = "(environments)"
 """The dependency that's invalidated when an environment is added or removed, or `set_anywhere` changes."""
 
 _BACKEND_SETTINGS: Final = frozenset(map(tfvars_address, ("bucket", "key", "container_name", "storage_account_name")))
-"""The settings that mark a tfvars file as a backend configuration rather than an environment.
-
-A setting only counts if `TfvarsFile.name` contains "backend", and the module has no variable named like the setting.
-An example is `bucket = "state"` in `envs/dev/backend.tfvars`, if the module has no `var.bucket`.
-"""
+"""Typical settings of a backend configuration, such as `backend.tfvars`."""
 _ASSIGNED_NAME: Final = re.compile(r'(?m)^([ \t]*)\{?"?([\w-]+)"? *[=:]')
 
 Values: TypeAlias = Mapping[str, Declaration]
@@ -114,9 +110,10 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
     if is_unreadable(file.tree):
         yield from ((address, unknown_tfvars_value(address, file.path)) for address in settable)
     written = {given.address: given for section in file.tree.sections for given in declarations(file.path, section)}
-    if "backend" in file.name and not _BACKEND_SETTINGS.isdisjoint(written.keys() - settable):
-        # Skip a backend configuration, which is meant for `terraform init`. Its settings aren't variable values, even
-        # if the module has a variable with the same name, such as `region`.
+    undeclared = written.keys() - settable
+    if "backend" in file.name and not _BACKEND_SETTINGS.isdisjoint(undeclared):
+        # Skip a backend configuration, which is meant for `terraform init` and sets no variables.
+        # An example is a `backend.tfvars` that sets `bucket`, although the module has no `var.bucket`.
         return
     yield from ((address, given) for address, given in written.items() if address in settable)
 
