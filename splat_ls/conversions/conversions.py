@@ -144,7 +144,7 @@ def _may_wrap_one_value(splat: Splat) -> bool:
     source = splat.source_value
     if source.is_null:
         return False  # A source that's always null is no obstacle, because `to_for` writes `null[*]` as `[]`.
-    # A bare splat of an untyped value, like `var.untyped[*]`, has no other purpose than wrapping it.
+    # A bare splat of an untyped value, like `var.untyped[*]`, only serves to wrap the value in a list.
     if splat.role is Role.UNKNOWN and not splat.site.each_steps:
         return True
     match unwrap(splat.site.source):

@@ -63,7 +63,7 @@ _Effects: TypeAlias = Iterator[tuple[NodeContext, TypeChange] | str]
 
 
 def find_observer(context: NodeContext, change: TypeChange) -> str | None:
-    """Returns the name of an operation whose result may depend on a change to a node's type, None if there's none."""
+    """Returns the name of an operation whose result may depend on a change to a node's type. None if there's none."""
     waiting = [(context, change)]
     seen = set()
     while waiting:

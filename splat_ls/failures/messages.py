@@ -113,7 +113,7 @@ def _describe_operation(site: FailureSite) -> str:
 
 
 def describe_catch(site: FailureSite) -> str | None:
-    """Returns the effect of a failure on the `try` or `can` around it, None if nothing catches it."""
+    """Returns the effect of a failure on the `try` or `can` around it, or None if nothing catches it."""
     call = site.context.enclosing_try
     if call is None:
         return None

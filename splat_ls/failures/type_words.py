@@ -87,7 +87,7 @@ class Difference(Record):
 
 
 def innermost_difference(expected: Type, actual: Value) -> Difference | None:
-    """Returns the innermost attribute that doesn't fit, None if no attribute is at fault.
+    """Returns the innermost attribute that doesn't fit, or None if no attribute is at fault.
 
     The attribute's path looks like `disks[*].size`. It only has names that `expected` declares, and no keys or indexes.
     """

@@ -147,7 +147,7 @@ def _is_about(finding: Finding, address: str) -> bool:
 
 
 def _repair(finding: Finding) -> Fix | None:
-    """Returns the fix that updates a reference, None if the author has to choose."""
+    """Returns the fix that updates a reference, or None if the author has to choose."""
     for fix in finding.fixes[:2]:
         # Prefer a fix that keeps the order that the instances had with `count`. `values` would sort them by key.
         if fix.keeps_order and fix.applicability is Applicability.UPDATE:
@@ -242,7 +242,7 @@ def _expects_positions(loop: NodeContext, key: str, block: Declaration) -> bool:
 
 
 def _as_list(context: NodeContext, block: Declaration) -> str | None:
-    """Returns the code for a block's instances in the order that they had with `count`, None if that's unknown."""
+    """Returns the code for a block's instances in the order that they had with `count`, or None if that's unknown."""
     if block.repetition is Repetition.ENABLED:
         return f"{context.text}[*]"
     if has_sorted_keys(context.module, block):

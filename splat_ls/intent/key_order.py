@@ -46,7 +46,7 @@ class KeyList(Record):
 
     source: NodeContext
     loop: For | None = None
-    """The `{ for … }` that makes the keys, None for `toset(list)`."""
+    """The `{ for … }` that makes the keys, or None for `toset(list)`."""
     switch: str | None = None
     """The code of the condition, if the `for_each` is like `var.on ? toset(list) : []`."""
 

@@ -20,7 +20,7 @@ class OptionalCollection(Record):
 
 
 def optional_collection(module: Module, node: Node | None) -> OptionalCollection | None:
-    """Returns the parts of `on ? x : []` or `off ? {} : x`, None for any other node."""
+    """Returns the parts of `on ? x : []` or `off ? {} : x`, or None for any other node."""
     match node:
         case Conditional(condition=condition, yes=yes, no=no) if is_empty_collection(module, no):
             return OptionalCollection(yes, fallback=no, condition=condition, truth=True)

@@ -118,6 +118,6 @@ def _reading_order(path: str) -> tuple[bool, str]:
 
 
 def local_path(source: str) -> str | None:
-    """Returns the relative folder that a module's `source` names, None if the module is remote."""
+    """Returns the relative folder that a module's `source` names, or None if the module is remote."""
     path = source.replace("\\", "/")  # The engines accept backslashes on any system.
     return path if path.startswith(("./", "../")) else None

@@ -18,7 +18,7 @@ def is_plural(name: str) -> bool:
 
 
 def singular(word: str) -> str | None:
-    """Returns the singular of a word, None unless it's evidently a plural."""
+    """Returns the singular of a word, or None unless it's evidently a plural."""
     if not word.endswith("s"):
         return None
     if _NOT_PLURAL.fullmatch(word) and not _ABBREVIATIONS.fullmatch(word):

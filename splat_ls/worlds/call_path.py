@@ -35,7 +35,8 @@ class CallStep(Record):
         """Returns the child module with the arguments of this call.
 
         `unknown` names a variable to leave unknown. `only` reduces a list or map argument to some of its members.
-        Only use this if `Module.called` has already found the child, for `caller` or another variant of `caller`.
+
+        Precondition: `Module.called` has already found the child, for `caller` or another variant of `caller`.
         """
         called = caller.called(self.name, unknown=unknown, keys=self.instance, only=only)
         assert called  # `Module.called` has found the child before, and all variants of `caller` have the same calls.

@@ -52,7 +52,7 @@ def describe_values(module: Module, variables: Sequence[str]) -> str:
 
 
 def _state(module: Module, variable: str) -> str | None:
-    """Returns a variable's value for a message, None if it's long or may be secret."""
+    """Returns a variable's value for a message, or None if it's long or may be secret."""
     if not may_quote_variable(module.in_plan, variable):
         return None
     value = module.in_plan.value(variable)

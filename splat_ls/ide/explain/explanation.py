@@ -89,7 +89,7 @@ def meaning(context: NodeContext) -> Explanation | None:
 
 
 def equivalent_splat(context: NodeContext, loop: For) -> str | None:
-    """Returns the splat that does the same as a loop, None if there's none."""
+    """Returns the splat that does the same as a loop, or None if there's none."""
     code = from_for(loop, context.source_text, context.scope)
     if code is None:
         return None

@@ -66,7 +66,7 @@ def instance_keys(for_each: NodeContext) -> Shape | None:
 
 
 def keys_outline(for_each: Value) -> Outline | None:
-    """Returns the keys of a block's instances as a list, None if they're unknown or secret."""
+    """Returns the keys of a block's instances as a list, or None if they're unknown or secret."""
     keys = _keys(for_each)
     return None if keys is None else value_outline(tuple_value(map(string_value, keys)))
 

@@ -55,7 +55,7 @@ def elements(context: NodeContext, source: Expression) -> Elements:
 
 
 def public_length(value: Value) -> int | None:
-    """Returns the length of a collection, None if it's unknown or secret."""
+    """Returns the length of a collection, or None if it's unknown or secret."""
     return value.length if value.is_complete and may_show(value, Detail.KEYS) else None
 
 
