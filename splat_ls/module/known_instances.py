@@ -67,7 +67,7 @@ def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instanc
 def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
     """Returns the instances in which `node` can have different values.
 
-    Inner blocks are left out if `node` doesn't use their `each`, `count` or iterator, because they can't affect `node`.
+    Starting with the innermost block, repetitions are ignored until one binds a name that `node` uses.
     For example, `each.key` in a `dynamic "ingress"` block gets one `Instance` per resource instance, not per `ingress`.
 
     If a block's instances are unknown, one `Instance` with an empty `bound` stands for them all.
