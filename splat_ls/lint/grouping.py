@@ -84,6 +84,6 @@ def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
         remarks = filter(None, (fix.remark, f"fixes {len(included)} uses"))
         whole = replace(whole, remark=", ".join(remarks))
     are_alike = all(other and other.applicability is fix.applicability for other in others)
-    if fix.applicability.is_automatic and not are_alike:
+    if fix.applicability.is_opt_in and not are_alike:
         return replace(whole, applicability=Applicability.MANUAL)
     return whole
