@@ -65,7 +65,7 @@ def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
 
 
 def _rank(use: PlacedFinding) -> tuple[bool, ...]:
-    """Sort key for the use to show: warnings and errors come first, and among them a finding at the cause itself."""
+    """Ranks the uses of a cause, best first. Prefers warnings and errors, and then a finding at the cause itself."""
     _, finding = use
     is_at_cause = finding.cause is not None and finding.cause.is_here
     is_hint = finding.severity is Severity.HINT

@@ -3,7 +3,9 @@
 An unreadable file has an error instead of sections. Everything that the file could affect becomes unknown:
 
     Unreadable file    Unknown as a result
-    configuration      the file's declarations, provider schemas, and, for callers, the whole module
+    configuration      the file's declarations
+                       all provider schemas, because the file may have `required_providers`
+                       the whole module, as seen by its callers
     override           every declaration of the module
     tfvars             the value of each variable that no later file sets
 """
