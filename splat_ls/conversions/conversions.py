@@ -246,8 +246,8 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
             return False
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
             # A fallback of `[]` hides the difference for null: `try(x[*].a, [])` and `try([for …], [])` both give `[]`.
-            # Single values are left to `_loop_to_splat`. It refuses a known single object before it gets here, and
-            # adds the remark "if it's a list" if the source isn't known to be a collection.
+            # A single value would still differ, but both conversions handle a known one before they get here.
+            # A source of unknown type is assumed to be a collection, and the fix's remark says so.
             return False
     return not source.is_collection or _may_be_untyped_null(source)
 

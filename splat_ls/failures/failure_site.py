@@ -169,7 +169,11 @@ class FailureSite(Record):
 
 
 def failure_sites(attribute: AttributeContext) -> list[FailureSite]:
-    """Returns all failures of an attribute."""
+    """Returns the failures of an attribute.
+
+    The list is empty if the engine doesn't evaluate the attribute as a value. Examples are `depends_on`, and the
+    arguments of a `connection` block that no provisioner uses.
+    """
     if attribute.takes_addresses or attribute.is_in_unused_connection:
         return []
     return [FailureSite(attribute, failure) for failure in attribute.failures]

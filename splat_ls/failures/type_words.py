@@ -69,7 +69,7 @@ def contrast(expected: Type, actual: Value, name_kind: Callable[[Type], str] = a
 
 
 def missing_names(expected: Type, actual: Value) -> str | None:
-    """Lists the required attributes that an object lacks, but only as many as fit on a line."""
+    """Lists the required attributes that an object lacks. Of four or more, it names two and counts the rest."""
     if not missing_attribute(actual, expected):
         return None
     *others, last = map(as_code, sorted(expected.required.difference(actual.names or ())))

@@ -1,7 +1,8 @@
 """Selects the failures that the author doesn't expect.
 
 Much code fails on purpose inside `try`, `can` or a conditional. Such a guard usually excuses a null, empty or missing
-value. It doesn't excuse a typo or a type error, unless the code is written to accept several types.
+value. It usually doesn't excuse a typo or a type error. `is_intended` has the exceptions, such as code that's written
+to accept several types.
 """
 
 from __future__ import annotations
@@ -146,7 +147,11 @@ def is_assertion(site: FailureSite) -> bool:
 
 
 def _is_type_test(site: FailureSite) -> bool:
-    """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`."""
+    """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`.
+
+    A call on the result of a splat or `for` (`provenance`) doesn't count. For example, `x[*].id` is always a list, so
+    `can(keys(x[*].id))` tests nothing.
+    """
     match site.failure.node:
         case Call(name=name) if has_trait(name, Trait.CONVERTS):
             return site.failure.guard.is_caught and not site.provenance

@@ -65,6 +65,7 @@ def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
 
     The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
     Every argument counts as possibly required, because the provider tables don't say which ones are.
+    The exceptions are `terraform_data`, which has no required arguments, and code that the plan doesn't reach.
     """
     for use in direct_uses(replaced):
         block = use.placed.blocks[0]

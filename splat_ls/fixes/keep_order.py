@@ -20,6 +20,7 @@ def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | 
     like `[for k in var.zones : aws_subnet.a[k].id]`.
 
     Returns None if there's no such list, if the list is already sorted, or if the order doesn't matter.
+    Also returns None in a test's `run` block.
     """
     block = whole_block(context, source)
     if block is None or context.placed.blocks[0].type == "run":

@@ -30,8 +30,7 @@ def own_element(context: NodeContext, collection: Expression, steps: str) -> Ite
         if canonical(module, iteration.source.node) != canonical(module, collection):
             continue
         if whole_block(context, collection):
-            # If `collection` is a whole resource or module, leave the fix to the `own_keys` loop below.
-            # With `for_each = x`, that loop writes `x[each.key].id`, whereas this one would write `each.value.id`.
+            # The instances of a resource or module get their fix from `own_keys` below, as in `x[each.key].id`.
             continue
         if not is_in_same_string(context, iteration.element_code):
             yield proven(replace_node(context, iteration.element_code + steps))

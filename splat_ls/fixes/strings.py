@@ -27,6 +27,7 @@ def string_fixes(context: NodeContext, code: str) -> Iterator[Fix | None]:
         return
     if isinstance(template, Template) and isinstance(parent.consumer, Tuple):
         # The string shares its brackets with other items, as in `["10.0.0.0/8", "${x[*].ip}/32"]`.
+        # Make one string for each element if the string looks like an address or path, but not for `"IPs: ${x[*].ip}"`.
         # Replacing the string with a list makes a nested list, so wrap the brackets in `flatten`.
         strings = _string_for_each_element(parent, template, {context.span(): code})
         if strings and _is_part_of_word(context):

@@ -43,7 +43,10 @@ def _title(text: str) -> str:
 
 
 def _substr(text: str, start: Number, length: Number) -> str | None:
-    """Returns a part of the text. A negative start counts from the end, a negative length means all the rest."""
+    """Returns a part of the text. A negative start counts from the end, a negative length means all the rest.
+
+    With a negative start, the engine also takes a length of 0 to mean all the rest: `substr("abc", -2, 0)` is "bc".
+    """
     if not is_plain(text) or not isinstance(start, int) or not isinstance(length, int):
         return None
     if start >= 0 and length == 0:

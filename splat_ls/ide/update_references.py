@@ -150,6 +150,7 @@ def _repair(finding: Finding) -> Fix | None:
     """Returns the fix that updates a reference, or None if the author has to choose."""
     for fix in finding.fixes[:2]:
         # Prefer a fix that keeps the order that the instances had with `count`. `values` would sort them by key.
+        # A rule offers those two fixes in either order, so look at both.
         if fix.keeps_order and fix.applicability is Applicability.UPDATE:
             return fix
     if finding.best_fix or not finding.fixes:

@@ -229,6 +229,7 @@ def _key_in_step(iteration: Iteration, block: Declaration) -> str | None:
         return None
     # In a loop over a list, the element is the instance key.
     # For example, if `block` has `for_each = toset(var.zones)`, its key in `for zone in var.zones` is `zone`.
+    # A block's `for_each` keeps `each.key`. The only sequence that it takes is a set, whose keys equal its elements.
     if iteration.names != ("each",) and iteration.source.value().is_sequence:
         return iteration.element_code
     return iteration.key_code

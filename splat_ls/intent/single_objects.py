@@ -34,7 +34,7 @@ def is_loop_over_object(context: NodeContext) -> bool:
     if not is_over_one_value(node, context.scope):
         return False
     # Only accept a loop that `from_for` can rewrite as a one-element list, such as `[aws_vpc.main.id]`.
-    # For example, a loop that filters with `if vpc.enable_dns_support` can't be rewritten.
+    # In other loops, such as one with an `if`, `unknown-attribute` reports the steps that are known to fail.
     return from_for(node, context.source_text, context.scope) is not None
 
 

@@ -67,7 +67,11 @@ def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[
 
 
 def _is_replaced(value: AttributeContext, path: str) -> bool:
-    """Returns whether a later tfvars file overrides `value` in every plan, so the engines never check its type."""
+    """Returns whether a later tfvars file overrides `value` in every plan, so the engines never check its type.
+
+    Only the files that every plan loads are compared: `a.auto.tfvars` overrides `terraform.tfvars`. An environment such
+    as `prod.tfvars` isn't in `index.trees`, so its values never count as replaced.
+    """
     index = value.module.sources.index
     last = index.declaration(tfvars_address(value.child_variable))
     return path in index.trees and (last is None or last.arguments.get("value") is not value.placed.attribute)

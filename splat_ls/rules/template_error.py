@@ -162,6 +162,7 @@ def _failing_value(use: _Use) -> Violation | None:
     for site in chain(unexpected_failures(template), plan_failures(template)):
         if site.failure.kind is FailureKind.UNLISTED and not site.is_typo:
             # Ignore an attribute that the provider's table lacks, because a newer provider may have it.
+            # Still report a name that looks like a typo for a listed attribute.
             continue
         # Only names are quoted, because a string in a template may be a secret.
         violation = use.violation(site.failure.operand, with_names_only(describe(site)))

@@ -45,7 +45,7 @@ class Splat(Record, dict=True):
 
     @property
     def ends_in_untyped_index(self) -> bool:
-        """Whether the splat ends in an index on a value of unknown type, like `x[*].id[0]` with an untyped `id`."""
+        """Whether the splat ends in an index whose result has an unknown type: `x[*].id[0]` with an untyped `id`."""
         steps = self.site.each_steps
         return bool(steps) and isinstance(steps[-1], IndexStep) and not self.context.value().each.type.kinds
 

@@ -73,7 +73,10 @@ def _is_hidden(path: str) -> bool:
 
 
 def is_linted(path: str) -> bool:
-    """Returns whether a file is checked."""
+    """Returns whether a file has code to check: a `.tf`, `.tofu` or test file that isn't hidden.
+
+    It's false for tfvars files. Their values are checked separately, by `lint/tfvars_checker.py`.
+    """
     return is_test(path) or (is_module_file(path) and not path.endswith(".json"))
 
 

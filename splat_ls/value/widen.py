@@ -54,6 +54,8 @@ def widened_to(common: Type, value: Value, peers: Value) -> Value:
 def _has_type_of(value: Value, peers: Value) -> bool:
     if peers.resource_type and peers.data is UNKNOWN:
         # All instances of a resource type have the same type, even if no schema is bundled for their provider.
+        # The exception is `terraform_data`, whose type depends on its `input`. It's the only resource whose `data`
+        # isn't `UNKNOWN`.
         return True
     if value.has_schema:
         return peers.known_attributes is value.known_attributes

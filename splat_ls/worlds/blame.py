@@ -61,7 +61,7 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     # 2. The argument that the failing value is a part of, such as `rules` if one of the rules has a misspelled key.
     yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
-        # 3. For a wrong shape, a changed argument that holds the failing value.
+        # 3. A changed argument that holds the failing value, unless that value is null, empty or a missing instance.
         # It ranks above the bools of step 4, because a bool only turns on the code that reads the wrong value.
         yield from holding_the_value(changed)
     # 4. A changed bool. For example, `with_gateway = true` enables a block that indexes an empty default.
@@ -142,7 +142,7 @@ def _is_evident_cause(argument: Value, failure: ChildFailure) -> bool:
         return argument.provenance_within is not None and site.provenance is not None
     # Blame an argument that's "off" if the failing code reads a missing instance, or the result of a splat or `for`.
     # An argument is off if it's false or 0, as in `create_nat = false`. It's also off if it or one of its members
-    # derives from a splat or `for` and has no data, as in `ids = aws_eip.nat[*].id` when `nat` has no instances.
+    # derives from a splat or `for` and is null, `""` or `[]`, like `aws_eip.nat[*].id` when `nat` has no instances.
     has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))
     is_off = argument.data in (False, 0) or has_empty_splat
     return is_off and (is_switched_off(site) or site.provenance is not None)

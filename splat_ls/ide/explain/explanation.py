@@ -57,6 +57,7 @@ def explain(context: NodeContext) -> Explanation:
         return Explanation.of_mistake(mistake)
     shape = shape_of(context)
     # Omit a type like `list(any)`, because it adds nothing to the sentence.
+    # Keep `shape.type` if it's a more precise type that comes from a default or from tfvars.
     if explanation.sentence and is_untyped(context.value()) and not shape.is_type_by_default:
         shape = replace(shape, type=None)
     if explanation.equivalent and (assumptions := _assumptions(context, explanation.equivalent)):

@@ -78,7 +78,7 @@ def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether the `port` in `map[*].port` may be meant as a key of the map, not as an attribute of its values.
 
     `[*]` wraps a map in a list, so `.port` reads from the map itself, and a fix could break working code.
-    For example, `merge(local.defaults, var.untyped)[*].port` works if a caller passes a map with the key `port`.
+    For example, if `var.settings` is a `map(any)`, `var.settings[*].port` works when a caller passes `{ port = 80 }`.
     """
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
@@ -127,6 +127,7 @@ def _needs_all_instances(use: NodeContext) -> bool:
     if use.consumer:
         return False
     takes_list = bool(expectation(use.module, use.placed).type.kinds & SEQUENCES)
+    # Only primitive elements count. If they're lists, as in `subnet_ids = x.subnets`, one instance would fit too.
     return takes_list and use.value().each.is_primitive
 
 
