@@ -140,9 +140,9 @@ def _is_evident_cause(argument: Value, failure: ChildFailure) -> bool:
         # If the failing operation uses the result of a splat or `for`, blame an argument that contains the result of
         # any splat or `for`. For example, the call passes `id = aws_subnet.a[*].id`, and `upper(var.id)` fails.
         return argument.provenance_within is not None and site.provenance is not None
-    # Blame an argument that's "off" if the failing code reads a missing instance, or the result of a splat or `for`.
-    # An argument is off if it's false or 0, as in `create_nat = false`. It's also off if it or one of its members
-    # derives from a splat or `for` and is null, `""` or `[]`, like `aws_eip.nat[*].id` when `nat` has no instances.
+    # If the failing code reads a missing instance or the result of a splat or `for`, blame these arguments:
+    # - `false` or 0, as in `create_nat = false`.
+    # - A splat or `for` that has produced nothing, as in `ids = aws_eip.nat[*].id` when `nat` has no instances.
     has_empty_splat = any(part.provenance and part.data in (None, "", ()) for part in (argument, *argument.members))
     is_off = argument.data in (False, 0) or has_empty_splat
     return is_off and (is_switched_off(site) or site.provenance is not None)

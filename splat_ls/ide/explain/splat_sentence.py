@@ -20,10 +20,7 @@ _UNCHANGED: Final = "the list itself: without an attribute, `[*]` changes nothin
 
 
 def splat_sentence(found: Sequence[Splat]) -> str:
-    """Describes the result of a traversal's splats. Assumes that they don't fail, and that none has `Role.MAP`.
-
-    A source can still be a map that serves as one object, as in `var.tags[*].env` on a `map(string)`.
-    """
+    """Describes the result of a traversal's splats. The caller handles failures, and splats with `Role.MAP`."""
     first = found[0]
     if first.source_value.is_null and may_show(first.source_value, Detail.VALUE):
         return _of_null(first)
