@@ -34,11 +34,12 @@ _Kind: TypeAlias = tuple[str, str, str]
 
 
 class Change(Record, frozen=False):
-    """The old and new text of a file, and the number of findings that this fixes."""
+    """The old and new text of a file."""
 
     old: str
     new: str
     count: int
+    """The number of fixable findings in `old`. Findings that only appear after a fix aren't counted."""
 
 
 class Fixer:

@@ -54,10 +54,9 @@ class References(Record):
 
     @property
     def outcome(self) -> str | None:
-        """The message to show after the update, if the action was offered before its edits were computed.
+        """The message to show after the update. It tells the author if some references weren't updated.
 
-        The menu then said "Update all references" instead of "Update 3 of 5 references". So this message has to tell
-        the author if some references weren't updated.
+        An action that's offered before its edits are computed needs this message, because its title can't give numbers.
         """
         if not self.fixed:
             return f"No reference to `{self.address}` can be updated automatically."
@@ -149,8 +148,8 @@ def _is_about(finding: Finding, address: str) -> bool:
 def _repair(finding: Finding) -> Fix | None:
     """Returns the fix that updates a reference, or None if the author has to choose."""
     for fix in finding.fixes[:2]:
-        # Prefer a fix that keeps the order that the instances had with `count`. `values` would sort them by key.
-        # A rule offers those two fixes in either order, so look at both.
+        # The first two fixes may be `values(x)`, which sorts the instances by key, and a loop that keeps the order that
+        # they had with `count`. Prefer the loop.
         if fix.keeps_order and fix.applicability is Applicability.UPDATE:
             return fix
     if finding.best_fix or not finding.fixes:
@@ -162,7 +161,7 @@ def _repair(finding: Finding) -> Fix | None:
 
 
 def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[Finding]) -> Iterator[Fix | None]:
-    """Yields a fix for each reference to the whole block that has no finding, but treats the block as a list.
+    """Yields a fix for each unreported reference that treats the whole block as a list.
 
     Yields None instead if the reference needs the old order of the instances, and that order is unknown.
     """

@@ -29,8 +29,8 @@ _CONFLICT: Final = re.compile(r"<{7}[^\r\n]*")
 class ParseErrorKind(Enum):
     VALUE = "a value that doesn't parse"
     STRUCTURE = "an unclosed block, or code that's neither an argument nor a block"
-    READABLE = "invalid code that's still read in full, such as an argument that's set twice"
-    UNSUPPORTED = "valid HCL that isn't read: an argument outside of any block, or code that's nested too deeply"
+    READABLE = "invalid code that splat-ls can still check, such as an argument that's set twice"
+    UNSUPPORTED = "valid HCL that splat-ls skips: an argument outside of any block, or code that's nested too deeply"
 
 
 class ParseError(Record):
