@@ -129,10 +129,10 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # The result is always a tuple, so the change only reaches the result if an element may be a non-scalar.
-        # Checking the result's element type isn't enough, because `flatten` keeps a null list as an element.
-        # For example, `flatten([on ? x[*].id : null])` may hold a null whose type depends on the type of `x[*].id`.
-        has_only_scalars = _is_scalar(result.value().each) and values[0].each.null is Nullness.NEVER
+        # The result is always a tuple, so only the types of its elements can change. Scalars keep their types.
+        # `flatten` keeps a null list as an element, as in `flatten([on ? x[*].id : null])`, and that null is no scalar.
+        may_keep_null_list = values[0].each.null is not Nullness.NEVER
+        has_only_scalars = _is_scalar(result.value().each) and not may_keep_null_list
         if change.depth > 0 and not has_only_scalars:
             yield result, change
     elif name == "one" and _may_be_splatted(result):
@@ -159,8 +159,7 @@ def _argument_values(context: NodeContext, call: Call) -> list[Value]:
 def _operands(call: Call, values: Sequence[Value]) -> list[Value]:
     """Returns the values that a call unifies."""
     # An expanded argument holds several operands, which may differ in type: `concat([names, ports]...)`.
-    # `values[-1]` is the join of those operands. List it twice, so that it isn't mistaken for a single operand,
-    # which would need no unification.
+    # `values[-1]` stands for all of them. List it twice, because `_are_uniform` assumes that a lone operand is safe.
     return [*values, values[-1]] if call.expand else list(values)
 
 
@@ -289,9 +288,9 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
-        # An empty list of numbers can safely lose its element type if another operand has strings.
-        # Numbers and strings unify to strings anyway.
-        # For example, `concat(x[*].port, var.names)` has only strings, whichever type the empty `x[*].port` has.
+        # Mixed element types normally count as affected, to be safe. Numbers next to strings are an exception.
+        # For example, `concat(x[*].port, var.names)` is a list of strings if `x` is empty. It makes no difference
+        # whether the empty list has the element type `number` or none.
         if elements == {Kind.NUMBER, Kind.STRING}:
             return False
     return not _are_uniform([operand.type for operand in operands])
