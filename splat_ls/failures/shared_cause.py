@@ -80,9 +80,8 @@ def _empty_block(site: FailureSite) -> str | None:
         code = provenance.node
     for node in walk(code):
         if isinstance(node, Traversal):
-            # `whole_block` needs a reference without further steps, so cut `aws_instance.web[0].id` before `[0]`.
-            # If there's no block address, keep one step: `local.web[0].id` becomes `local.web`. That local may stand
-            # for a block, as with `web = aws_instance.web`.
+            # Cut the reference down to its address: `aws_instance.web[0].id` becomes `aws_instance.web`.
+            # `or 1` does the same for `local.web[0].id`, because `local.web` may stand for a block.
             length = min(address_length(site.context, node) or 1, len(node.steps))
             if block := whole_block(site.context, prefix(node, length)):
                 return block.address

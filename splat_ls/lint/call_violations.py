@@ -85,7 +85,7 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
         # Skip an argument that's wrong in itself, such as the nested list `[aws_subnet.a[*].id]`. It already has a
         # finding, and the child module's failures are probably a consequence.
         return []
-    # Sort the failures, because only the first of each group is reported: errors before warnings, then by address.
+    # Only the first failure of each group is reported, so put errors first. The sort by address breaks ties.
     by_address = sorted(failures, key=_address_if_unknown)
     # `at_argument` makes a failure an error if `is_wrong_splat_for_any_input` is true, and a warning otherwise.
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
@@ -133,7 +133,7 @@ def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable
         # use the ID in their `for_each`.
         return FailureKind.COMPUTED
     if child_cause is None:
-        # The other failures that only this call causes form two groups: missing values and wrong shapes.
+        # The other failures that only this call causes form two groups: absences, and all the rest.
         return blamed.lacks_value
     if blamed.variable is None:
         # No variable is to blame, so the child module fails for every caller. One finding is enough to say so.

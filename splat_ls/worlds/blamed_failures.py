@@ -46,10 +46,7 @@ class BlamedFailure(Record):
         return is_absence(site) or is_short_splat
 
     def site_in(self, caller: Module) -> FailureSite:
-        """Returns the failure's site, evaluated again with the values that `caller` passes. Placeholders are unknown.
-
-        Build messages from this site, because `self.failure` is cached, and may have been computed for another caller.
-        """
+        """Returns the failure's site, evaluated with the values that `caller` passes. Placeholders are unknown."""
         inner = self.failure.attribute
         attribute = inner.evaluated_from(without_placeholders(self.failure, caller))
         failure = self.failure.site.recurs_in(attribute)
