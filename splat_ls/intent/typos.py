@@ -54,7 +54,7 @@ def is_typo(value: Value, written: str) -> bool:
 
 
 def is_misspelling(written: str, known: str) -> bool:
-    """Returns whether `written` is almost surely a typo for `known`. The two names must be one typo apart.
+    """Returns whether `written` is almost surely a typo for `known`. Assumes that the names are one typo apart.
 
     This test is stricter than `is_typo`. It also treats a different short word as deliberate, as in `var.zone_a` and
     `var.zone_b`.

@@ -62,7 +62,8 @@ def argument_context(module: Module, declaration: Declaration, name: str) -> Nod
     if placed is None or placed.attribute.value is None or not is_linted(declaration.path):
         return None
     if declaration.block.type == "locals":
-        # `Declaration.placed` sets `start` to 0. A local needs its real offset, because a fix can edit it.
+        # Fill in the local's offset within its section, so that a fix can edit the local.
+        # `Declaration.placed` leaves that offset at 0, because evaluation doesn't need it.
         placed = replace(placed, start=declaration.start)
     return AttributeContext(module, placed).root.unwrapped
 

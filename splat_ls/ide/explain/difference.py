@@ -1,8 +1,11 @@
 """Shortens the long values in a table, keeping the parts that differ: `{ workers = { max_count = 5, … }, … }`.
 
-Each value is a row. The entries that have the same name or position in the rows form a column. `cut_rows` first keeps
-the columns that tell rows apart, and shortens their contents recursively. Other columns, called fillers, get any room
-that's left. A long string is cut down to the words around its first difference.
+Each value is a *row*, and its attributes or elements are its *entries*. A *column* has the entries with one name or
+position, such as the `workers` of all rows.
+
+`cut_rows` first keeps the columns that tell rows apart, and shortens their contents recursively.
+The other columns, called *fillers*, get any room that's left.
+A long string is cut down to the words around its first difference.
 """
 
 from __future__ import annotations

@@ -56,9 +56,9 @@ class _Loop(Record, dict=True):
     def own_noun(self) -> str | None:
         """The noun for an element, taken from the loop variable: "host" for `for host in x`.
 
-        If the variable isn't a noun, the result is "instance" for the instances of a block, and None otherwise.
+        A variable that isn't a noun gives None, or "instance" in a loop over a block's instances.
 
-        The noun is never taken from the source's name alone. For example, `local.group_labels` suggests "label", but
+        The source's name only helps to read the variable. For example, `local.group_labels` suggests "label", but
         each element may be a whole map of labels.
         """
         name = self.node.value_name
