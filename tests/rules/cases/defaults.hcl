@@ -273,6 +273,13 @@ locals {
 #>              ^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ name = null }]`: `local.names[0]` is null
 }
 
+### A null default stays a placeholder if a loop only repeats it
+variable "owner" {
+  type    = string
+  default = null
+}
+locals { a = join(",", [for name in ["a"] : var.owner]) }
+
 ### The null is an element, not the collection that's also read
 variable "label" {
   type    = string
