@@ -20,7 +20,7 @@ from splat_ls.value.value import Tristate
 
 
 def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
-    """Yields the candidates for a called module that fails because of a null, an empty value or a missing instance."""
+    """Yields the candidates for a failure that's caused by a null, an empty value or a missing instance."""
     context = site.context
     null = failing_null(site)
     if reference := missing_instance(site):
@@ -134,8 +134,7 @@ def null_splat_fix(splat: Splat) -> Fix | None:
         case (IndexStep(), *_):
             # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
             return None
-    # Here, a step applies to the whole result of a legacy splat, like the `[*]` in `var.disks.*.size[*]`.
-    # Replace only the source. If `.*` became `[*]`, that step would apply to each element instead.
+    # More steps follow a legacy splat. Replace only the source, because `[*]` would change what those steps apply to.
     return proven(replace_node(splat.context, source, splat.site.source))
 
 

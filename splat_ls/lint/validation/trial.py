@@ -66,10 +66,10 @@ def changes_shape(before: NodeContext, after: NodeContext) -> bool:
             pass
         case _:
             return True
-    # A failing traversal has no type to compare, so infer the intended shape from its splats.
+    # The original is a traversal. Each of its splats suggests one level of lists.
     old_splats = splats(before)
     if old_splats and not old_splats[0].site.each_steps:
-        # A bare `map[*]` doesn't fail, but wraps the map in a list. Any fix changes that shape.
+        # `map[*]` is a list with one map in it. The fixes `map` and `values(map)` both have a different shape.
         return True
     if isinstance(after.node, For):
         return after.node.braces or not old_splats
