@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from splat_ls.fixes.fix import SORTED_BY_KEY, Fix, for_update, proven
 from splat_ls.fixes.replace import key_and_element_names, replace_node
-from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_position, key_list, shows_order
+from splat_ls.intent.key_order import KeyList, has_sorted_keys, is_used_by_position, key_list, needs_original_order
 from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.references import BlockReference, number_of, whole_block
 from splat_ls.syntax.nodes import Expression, Tuple, reads_loop
@@ -26,7 +26,7 @@ def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | 
     if block is None or context.placed.blocks[0].type == "run":
         return None
     keys = key_list(context.module, block)
-    if keys is None or has_sorted_keys(context.module, block) or not shows_order(context):
+    if keys is None or has_sorted_keys(context.module, block) or not needs_original_order(context):
         return None
 
     instances = context.placed.text_of(source)

@@ -2,7 +2,7 @@
 
 With `count = length(var.zones)`, `x[*].id` is in the order of `var.zones`. With `for_each = toset(var.zones)`,
 `values(x)[*].id` is sorted by key instead, which can silently change a plan. `key_list` finds the original list.
-`shows_order` and `is_used_by_position` follow a value to its uses, to see whether its order matters.
+`needs_original_order` and `is_used_by_position` follow a value to its uses, to see whether its order matters.
 """
 
 from __future__ import annotations
@@ -162,12 +162,12 @@ def numeric_key_uses(for_each: NodeContext) -> list[NodeContext]:
     return [step.parent for step in key_steps(for_each) if is_used_as_number(step.parent)]
 
 
-def shows_order(context: NodeContext) -> bool:
+def needs_original_order(context: NodeContext) -> bool:
     """Returns whether the order of a list can affect any result, even just the value of an output."""
     for use in final_uses(context):
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
-        if use.consuming_function == "zipmap" and not _is_paired(use):
+        if use.consuming_function == "zipmap" and not _has_unsorted_partner(use):
             # Skip a `zipmap` whose other list is sorted by key, because restoring the order from `count` would mix up
             # the pairs. For example, `zipmap(keys(x), x[*].id)` needs `values(x)[*].id`, which is sorted by key too.
             continue
@@ -187,7 +187,7 @@ def _keeps_order(use: NodeContext) -> bool:
             return True  # `[for id in ids : upper(id)]`
         case Traversal(steps=(FullSplatStep(), *_)):
             return True  # `values(x)[*].id`
-        case Call(name=name) if has_trait(name, Trait.PAIRS) and _is_paired(use):
+        case Call(name=name) if has_trait(name, Trait.PAIRS) and _has_unsorted_partner(use):
             # Stop at a call that pairs two lists, so that `_takes_position` sees the pairing.
             # An example is `formatlist("%s in %s", ids, var.zones)`.
             return False
@@ -219,7 +219,7 @@ def _takes_position(use: NodeContext, start: NodeContext) -> bool:
         return loop.key_name is not None
     match use.consumer:
         case Call(name=name) if has_trait(name, Trait.PAIRS):
-            return _is_paired(use)
+            return _has_unsorted_partner(use)
         case Call(name="format", expand=True):
             return True  # `format("%s to %s", ids...)`
         case Call(name=name):
@@ -229,7 +229,7 @@ def _takes_position(use: NodeContext, start: NodeContext) -> bool:
     return isinstance(use.consumer, Traversal)
 
 
-def _is_paired(use: NodeContext) -> bool:
+def _has_unsorted_partner(use: NodeContext) -> bool:
     """Returns whether a call pairs the list at `use` with another argument that may be an unsorted list.
 
     That's true of `ids` in `zipmap(var.zones, ids)`. It's false in `zipmap(keys(x), ids)`, because `keys(x)` is sorted,
