@@ -163,13 +163,15 @@ def numeric_key_uses(for_each: NodeContext) -> list[NodeContext]:
 
 
 def needs_original_order(context: NodeContext) -> bool:
-    """Returns whether the order of a list can affect any result, even just the value of an output."""
+    """Returns whether a fix should keep the order that a list of instances had with `count`.
+
+    Otherwise, the simpler `values(x)` will do, which sorts the instances by key.
+    """
     for use in final_uses(context):
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
         if use.consuming_function == "zipmap" and not _has_unsorted_partner(use):
-            # Skip a `zipmap` whose other list is sorted by key, because restoring the order from `count` would mix up
-            # the pairs. For example, `zipmap(keys(x), x[*].id)` needs `values(x)[*].id`, which is sorted by key too.
+            # In `zipmap(keys(x), x[*].id)`, the keys are sorted, so the IDs should be sorted by key too.
             continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             # An argument that's a set, such as `vpc_security_group_ids`, discards the order.
@@ -230,10 +232,9 @@ def _takes_position(use: NodeContext, start: NodeContext) -> bool:
 
 
 def _has_unsorted_partner(use: NodeContext) -> bool:
-    """Returns whether a call pairs the list at `use` with another argument that may be an unsorted list.
+    """Returns whether the call around `use` has another argument that may be an unsorted list.
 
-    That's true of `ids` in `zipmap(var.zones, ids)`. It's false in `zipmap(keys(x), ids)`, because `keys(x)` is sorted,
-    so sorting `ids` by key gives the right pairs.
+    That's true of `ids` in `zipmap(var.zones, ids)`, but not in `zipmap(keys(x), ids)`, because `keys` sorts.
     """
     others = [use.parent.inside(argument) for argument in children(use.parent.node) if argument is not use.node]
     return any(not other.value().is_primitive and not _is_sorted_by_key(other) for other in others)

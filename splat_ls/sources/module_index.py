@@ -277,7 +277,7 @@ class _FileIndex:
     def _closed_early(self) -> frozenset[Section]:
         """The sections whose block may have closed too soon.
 
-        A `}` or an argument outside of any block is probably the rest of the nearest declaring block above it.
+        A stray `}` or argument at the top level probably belongs to the last declaration above it.
         For example, if the line `validation {` is deleted, the validation's `}` closes the variable instead.
         """
         sections = set()

@@ -88,9 +88,8 @@ def _explain_iterator(context: NodeContext, reference: Traversal, for_each: Node
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH
     if is_instance and (is_key or is_set) and not ends_up_secret(context) and (keys := instance_keys(for_each)):
         return Explanation("One of the instances' keys", shape=keys)
-    # For `each.key`, treat a `for_each` that may be a set as a set, because a tuple can't create any instances.
-    # An example is `on ? toset(…) : []`, which may be a set or a tuple, so `is_set` is false.
-    # Don't assume that in a `dynamic` block, which does accept a tuple. The iterator's key is then a position.
+    # `on ? toset(…) : []` is either a set or a tuple. A resource or module can only get instances from the set.
+    # So for `each.key`, "may be a set" is enough. It's not enough in a `dynamic` block, which also accepts tuples.
     may_be_set = Kind.SET in for_each.value().type.kinds
     if is_key and (is_set or (is_instance and may_be_set)) and (sentence := key_sentence(for_each)):
         return Explanation(sentence, shape=shape_of(context))
