@@ -94,10 +94,9 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # Record the tfvars files that went unchecked because their folder isn't a module, so that the summary counts them.
-    # `links.files` omits a folder if all of its code files are targets of symbolic links from other folders.
-    # For example, if modules link to `shared/variables.tf`, the only code file in `shared`, then `shared` isn't
-    # checked as a module, and nothing checks `shared/prod.tfvars`.
+    # A folder that only holds shared code isn't checked as a module, so nothing checks its tfvars files.
+    # Record those files, so that the summary counts them.
+    # An example is `shared/prod.tfvars`, if other folders have symbolic links to every code file in `shared`.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):

@@ -33,9 +33,9 @@ _NEVER_MOVED: Final = frozenset({"count-unknown", "for-each-unknown"})
 """The rules whose findings have always had the same code, in every world."""
 
 CODES_BEFORE_FIX: Final = {"wrong-instance-key": ("type-mismatch", "missing-splat")}
-"""Maps a rule to the codes that its finding may have had before `fix` rewrote a legacy splat.
+"""Lets a baseline entry keep matching after the user runs `fix`, which can move a finding to another rule.
 
-For example, `x.*.id[2]` becomes `x[2].id`, and another rule then reports the failure. Only baselines use this table.
+For example, `fix` rewrites `x.*.id[2]` as `x[2].id`. A `type-mismatch` there then becomes a `wrong-instance-key`.
 """
 
 _FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
@@ -92,7 +92,7 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # For example, `"id-${x[*].id[0]}"` was a `splat-in-string`. Today, the failing `[0]` is reported instead.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
-            # Before `init`, a remote module's output wasn't known to be a map, so only the splat's use was reported.
+            # A remote module's output used to have no known type, so only the use of the splat was reported.
             # For example, `"id-${module.net.subnets[*].id}"` was a `splat-in-string`.
             yield from _codes_of_use(context)
         case FailureSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):

@@ -32,7 +32,7 @@ class Explanation(Record):
     equivalent: str | None = None
     """Other code with the same meaning.
 
-    If `is_mistake` is true, only a legacy splat has an `equivalent`: the `for` that shows what the splat really does.
+    A mistake normally has none. But for a misleading `.*`, it's the `for` that shows what the splat really does.
     """
     shape: Shape = field(default_factory=Shape)
     is_mistake: bool = False
@@ -96,7 +96,7 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
         return None
     splat = parse_expression(code)
     # A splat that fails isn't equivalent. The splat of a list needs results of one type, but a `for` doesn't.
-    # For example, `hosts[*].disk[*].size` fails if one host has a `disk` object and another host's `disk` is null.
+    # For example, `hosts[*].disk[*].size` fails if it gives the tuple `[8]` for one host, and `[]` for another.
     if splat and context.value(splat).error:
         return None
     # Also reject a splat that fails because a default or a tfvars value makes the loop's source a map.

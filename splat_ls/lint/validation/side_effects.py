@@ -52,7 +52,7 @@ def may_hide_missing_instance(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix for `x.id` would pass null or `[]` to a resource if a caller switched `x` off.
 
     If `x` has no instance, `one(x[*].id)` silently passes null, whereas `x[0].id` stops the plan.
-    Returns False if `after` is already null or empty with the defaults. `_passes_nothing_to_resource` covers that case.
+    If `x` is already off in the module's own plan, that case is left to `_passes_nothing_to_resource`.
     """
     block = _switch_read_by(before)
     if block is None or is_on(before, block) or _is_nothing(after.in_plan):
@@ -103,17 +103,15 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
     uses = list(final_uses(context))
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
     if is_member and any(use.is_for_each for use in uses):
-        # Validation can miss the readers of one entry in a `for_each`, such as `{ a = { ip = x[*].ip }, b = … }`. If
-        # the entries differ in type, `each.value.ip` has no single type to check.
+        # The value is part of one entry of a `for_each`, as in `{ a = { ip = x[*].ip }, b = … }`.
+        # After a fix, `a` and `b` may differ in type. `each.value.ip` then has no single type for validation to check.
         return True
     if any(is_opaque(use) for use in uses):
         # The expected shape is unknown, as in `jsonencode(x.id)` or an argument of a remote module.
         return True
-    # An output counts as an unchecked reader, because validation can't check the module's callers.
-    # The exception is an output that fails before the fix, because no caller can be relying on that output.
-    # The failure can be in `context.attribute`, such as a local that the output reads, or in the output's own `value`.
     if context.attribute.in_plan.inference.failures:
-        return False
+        return False  # The value fails today, so no caller of the module can be relying on it.
+    # An output that works today counts as an unchecked reader, because validation can't check the module's callers.
     outputs = [use for use in uses if use.consumer is None and use.placed.blocks[-1].type == "output"]
     return any(not failures_at(output) for output in outputs)
 
