@@ -92,8 +92,9 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # For example, `"id-${x[*].id[0]}"` was a `splat-in-string`. Today, the failing `[0]` is reported instead.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
-            # A remote module's output used to have no known type, so only the use of the splat was reported.
-            # For example, `"id-${module.net.subnets[*].id}"` was a `splat-in-string`.
+            # This case isn't about releases: a finding also changes its code when `terraform init` installs a module.
+            # For example, `"id-${module.net.subnets[*].id}"` is a `splat-in-string` until then.
+            # Once splat-ls can see that `subnets` is a map, the finding becomes a `map-splat`.
             yield from _codes_of_use(context)
         case FailureSite() if code == "splat-in-string" and not has_splat(through_locals(context).node):
             # A list in a string used to be a type mismatch unless it was a bare splat: `"ids: ${sort(x[*].id)}"`.
