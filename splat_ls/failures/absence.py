@@ -18,8 +18,8 @@ def is_absence(site: FailureSite) -> bool:
     if failure.actual.length != 0:
         return False
     if failure.kind is FailureKind.ATTRIBUTE:
-        # An empty object is only absent if a `{ for … }` produced it. A literal `{}` that lacks an attribute has the
-        # wrong shape.
+        # A `{ for … }`, which sets `provenance`, may produce the missing key for other inputs.
+        # A literal `{}` never has the key, so that's a wrong shape.
         return site.provenance is not None
     return failure.kind is FailureKind.ELEMENT
 

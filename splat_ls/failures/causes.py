@@ -74,9 +74,9 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
+    # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
+    # Skip it for a null operand: in `upper(rule.value.name)`, all steps worked, so `rule.value` has the right shape.
     if site.step or site.failure.kind is not FailureKind.NULL:
-        # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
-        # That can't explain a null operand: in `upper(rule.value.name)`, `.name` worked, so `rule.value` is an object.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected

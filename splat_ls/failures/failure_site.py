@@ -108,7 +108,7 @@ class FailureSite(Record):
 
     @property
     def operand_block(self) -> Declaration | None:
-        """The block that the failing operand refers to as a whole, without picking an instance.
+        """The block that the failing operand refers to without an instance key, either directly or inside `one(…)`.
 
         For example, that's `aws_instance.web` in `element(aws_instance.web, 0)`, and in `one(aws_instance.web).id`.
         """

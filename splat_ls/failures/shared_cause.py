@@ -27,7 +27,7 @@ class SharedCause(Record):
     has_repair: bool = False
     """Whether one edit of the cause repairs all uses. Otherwise, each use needs an edit."""
     is_switch: bool = False
-    """Whether the uses fail because variables turn something off, usually a block.
+    """Whether the cause is the value of some variables, rather than an expression. Usually, they turn a block off.
 
     For example, `x[0].id` fails if `x` has `count = var.on ? 1 : 0` and `var.on` is false.
     """

@@ -147,10 +147,11 @@ def is_assertion(site: FailureSite) -> bool:
 
 
 def _is_type_test(site: FailureSite) -> bool:
-    """Returns whether a conversion is only tried to tell types apart: `can(tostring(var.zones))`.
+    """Returns whether a function is only called to tell types apart: `can(tostring(var.zones))`.
 
-    A call on the result of a splat or `for` (`provenance`) doesn't count. For example, `x[*].id` is always a list, so
-    `can(keys(x[*].id))` tests nothing.
+    That's assumed of a conversion inside `try` or `can`, and of any call that's the whole argument of `can`.
+    The exception is a call on the result of a splat or `for` (`provenance`), whose syntax already shows its type.
+    For example, `can(keys(x[*].id))` is taken for a mistake.
     """
     match site.failure.node:
         case Call(name=name) if has_trait(name, Trait.CONVERTS):

@@ -14,8 +14,8 @@ def element_test(many: NodeContext, operator: str, single: NodeContext) -> Fix |
     """Returns the fix that uses `contains` instead of comparing the list `many` with the value `single`.
 
     For example, `var.hosts[*].name == "web"` becomes `contains(var.hosts[*].name, "web")`.
+    The exception is a comparison with `""`. That's probably a test for an empty list, so the fix uses `length`.
     """
-    # A comparison with `""` is meant to test whether the list is empty.
     if single.value().data == "":
         code = f"length({many.text}) {operator} 0"
     elif operator == "==":

@@ -51,8 +51,8 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     if is_optional and context.is_alone_in_brackets:
         yield proven(without_brackets(context, every))
     elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
-        # Offer nothing where null doesn't help.
-        # Operators and steps fail for null, and the author of `[x[0].id, "a"]` doesn't want `[null, "a"]`.
+        # The fixes below give null for a missing instance, which rarely helps here.
+        # Steps and most operators fail for null, and the author of `[x[0].id, "a"]` doesn't want `[null, "a"]`.
         return
     elif is_optional:
         yield _unless_required(proven(replace_node(context, f"one({every})")), context)

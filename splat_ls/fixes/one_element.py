@@ -102,8 +102,8 @@ def one_value_fixes(context: NodeContext) -> Iterator[Fix | None]:
     yield from own_element(context, splat.site.source, splat.each_code)
     if has_at_most_one(splat):
         if context.enclosing_try or null_fails_at(context):
-            # Prefer `[0]` here, because `one` returns null for an empty list.
-            # That null would fail in the consumer, or wouldn't trigger the fallback of `try`.
+            # For an empty list, `[0]` fails and `one` returns null. In `try`, only a failure triggers the fallback.
+            # Where null fails too, as in a string, `one` gains nothing over the simpler `[0]`.
             yield proven(replace_node(context, f"{splat.source_code}[0]{splat.each_code}"))
         yield proven(replace_node(context, f"one({context.text})"))
     yield from likely_element(context, splat.site.source, splat.each_code)

@@ -42,8 +42,8 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         if not site.is_typo:
             yield from _from_element(site, outer, steps)
 
-    # Drop `.value` after the variable of a `for`, because only `each` and iterators have that attribute.
-    # In `for s in …`, `s.value.zone` means `s.zone`.
+    # Drop `.value` after the variable of a `for`, which already is the element: `s.value.zone` means `s.zone`.
+    # If `value` looks like a typo for one of the element's attributes, the name is corrected below instead.
     if own and not own.is_block and at == 0 and site.name == "value" and not site.is_typo:
         yield _without_value(site, own)
 
@@ -70,8 +70,8 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
 def _with_value(site: FailureSite) -> Fix | None:
     """Returns the fix that writes `disk.size` as `disk.value.size`, where `disk` is an iterator or `each`.
 
-    If the author has already tried to write `.value`, as in `disk.val`, the fix corrects that attempt or is a guess.
-    Validation can't be relied on here: it accepts `disk.value.val` if the type of `disk.value` is unknown.
+    `.value` isn't simply inserted if it seems to be there already, but unfinished, misplaced or misspelled.
+    Validation wouldn't catch a result like `disk.value.val` if the type of `disk.value` is unknown.
     """
     context = site.context
     node, _ = site.position
@@ -200,14 +200,14 @@ def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     is_first = number_of(node.steps[at]) == 0
 
     if site.splat is None:
-        # If the set comes from a function, as in `toset(x[*].id)[0]`, only offer `one` if the length is known to be 1.
-        # Such a set probably has several elements, which would make `one` fail.
+        # `one` fails for several elements. As a heuristic, assume that a function's result, such as `toset(x[*].id)`,
+        # has several, unless its length is known to be 1.
         is_converted = isinstance(definition(context.module, collection), Call)
         only = replace_node(context, f"one({code}{for_all})")
         if is_first and site.failure.actual.length == 1:
             yield proven(only)
         elif is_first and not is_converted:
-            # The fix is manual, because `one` fails if the set has several elements.
+            # Any other set may have several elements too, so the fix is manual.
             # For example, a certificate's `domain_validation_options` has an element for each domain name.
             yield only
         yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
