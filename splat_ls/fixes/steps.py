@@ -70,8 +70,8 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
 def _with_value(site: FailureSite) -> Fix | None:
     """Returns the fix that writes `disk.size` as `disk.value.size`, where `disk` is an iterator or `each`.
 
-    `.value` isn't simply inserted if it seems to be there already, but unfinished, misplaced or misspelled.
-    Validation wouldn't catch a result like `disk.value.val` if the type of `disk.value` is unknown.
+    First checks whether `.value` is already there, but unfinished, misplaced or misspelled. Inserting another one would
+    give code like `disk.value.val`, which passes validation if the type of `disk.value` is unknown.
     """
     context = site.context
     node, _ = site.position
