@@ -218,7 +218,7 @@ def _meant_list(context: NodeContext, block: Declaration) -> bool:
         return block.repetition is Repetition.ENABLED
     match context.consuming_loop:
         case For(key_name=None, braces=True):
-            # A loop that builds a map doesn't depend on the order of the instances.
+            # This loop reads no positions, because it has no key variable. Its result is a map, which has no order.
             return False
         case For(key_name=None) | TemplateFor(key_name=None):
             return not has_sorted_keys(context.module, block)

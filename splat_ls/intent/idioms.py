@@ -11,7 +11,7 @@ from splat_ls.syntax.nodes import Call, literal_text
 def is_idiom(splat: Splat) -> bool:
     """Returns whether a splat seems to turn an optional value into a list on purpose.
 
-    That's the case if a loop iterates over the splat, or if it's an argument of a function such as `concat`.
+    That's the case if it's an argument of a function such as `concat`, or if a loop iterates over a bare `x[*]`.
     """
     if splat.site.rest:
         # A legacy splat with an index isn't the idiom, because the consumer gets one element instead of the list.
@@ -21,7 +21,7 @@ def is_idiom(splat: Splat) -> bool:
     if has_trait(context.consuming_function, Trait.TAKES_OPTIONAL):
         return True
     if splat.site.each_steps:
-        return False  # Only a bare `x[*]` is the idiom in a loop, not `x[*].id`.
+        return False  # As a heuristic, a loop over `x[*].id` is taken to mistake `x` for a list.
     return context.is_dynamic_for_each or context.consuming_loop is not None
 
 

@@ -178,7 +178,8 @@ def is_nested_block(context: NodeContext, collection: Expression) -> bool:
     if not isinstance(collection, Traversal):
         return False
     name = step_name(collection.steps[-1]) or ""
-    # A plural name, such as `routes`, suggests many elements. Names like `metadata_options` are the exception.
+    # A plural name, such as `routes`, suggests many elements. The exceptions are names like `metadata_options`, which
+    # describe a single group of settings.
     if is_plural(name) and not name.endswith(("details", "options", "settings")):
         return False
     owner = context.value(prefix(collection, len(collection.steps) - 1))
@@ -227,9 +228,9 @@ def _key_in_step(iteration: Iteration, block: Declaration) -> str | None:
     theirs = _key_sources(module, block.expression("for_each"), allows_filters=False)
     if set(ours).isdisjoint(theirs):
         return None
-    # In a loop over a list, the element is the instance key.
+    # In a loop over a list or set, the element is the instance key.
     # For example, if `block` has `for_each = toset(var.zones)`, its key in `for zone in var.zones` is `zone`.
-    # A block's `for_each` keeps `each.key`. The only sequence that it takes is a set, whose keys equal its elements.
+    # The exception is `each`, for which `each.key` always works: over a set, it equals `each.value`.
     if iteration.names != ("each",) and iteration.source.value().is_sequence:
         return iteration.element_code
     return iteration.key_code

@@ -21,7 +21,7 @@ def list_items(brackets: NodeContext) -> list[NodeContext]:
 def is_nesting_wanted(brackets: NodeContext) -> bool:
     """Returns whether every use of a tuple literal makes sense for a list of lists."""
     if isinstance(brackets.consumer, Tuple):
-        # Double brackets, as in `[[x[*].id]]`, are deliberate.
+        # Inside another tuple, as in `[[x[*].id]]`, assume that the nesting is deliberate, whatever the uses are.
         return True
     uses = list(direct_uses(brackets))
     return bool(uses) and all(_takes_lists(use) or _is_flattened_later(use) for use in uses)

@@ -33,8 +33,8 @@ def is_loop_over_object(context: NodeContext) -> bool:
         return False
     if not is_over_one_value(node, context.scope):
         return False
-    # Only accept a loop that `from_for` can rewrite as a one-element list, such as `[aws_vpc.main.id]`.
-    # In other loops, such as one with an `if`, `unknown-attribute` reports the steps that are known to fail.
+    # Only accept a loop that `from_for` can rewrite, because `single-value-splat` uses that code as its fix:
+    # `[aws_vpc.main.id]`. Other loops, such as one with a filter, are left to `unknown-attribute`.
     return from_for(node, context.source_text, context.scope) is not None
 
 

@@ -100,7 +100,7 @@ def _differs_in_short_word(written: list[str], known: list[str]) -> bool:
             # With one or two letters, any replacement makes another word, as in `zone_a` and `zone_b`.
             return True
         if len(ours) == 3 and ours[0] != theirs[0]:
-            # With three letters, only a different first letter makes another word, as in `uid` and `gid`.
+            # With three letters, the heuristic is that only a new first letter makes another word: `uid` and `gid`.
             return True
     return False
 

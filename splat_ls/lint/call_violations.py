@@ -129,8 +129,8 @@ def _address_if_unknown(blamed: BlamedFailure) -> str:
 def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable:
     """Returns a key that's equal for the failures that share one finding at an argument."""
     if child_cause is None and blamed.failure.site.failure.kind is FailureKind.COMPUTED:
-        # All "known after apply" failures share a finding. Passing an unknown ID is one mistake, however many blocks
-        # use the ID in their `for_each`.
+        # The "known after apply" failures that only this call causes share a finding. Passing an unknown ID is one
+        # mistake, however many blocks use the ID in their `for_each`.
         return FailureKind.COMPUTED
     if child_cause is None:
         # The other failures that only this call causes form two groups: absences, and all the rest.

@@ -107,7 +107,7 @@ def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
 
     is_repeated = any(iterations(before))
     if bracketed and is_repeated:
-        # In a loop or repeated block, brackets suggest one instance: `[x.id]` may mean `[x[each.value.pool].id]`.
+        # In a loop or a `for_each` block, brackets suggest one instance: `[x.id]` may mean `[x[each.value.pool].id]`.
         return True
     if _needs_all_instances(after):
         return False
@@ -119,7 +119,7 @@ def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
 
 
 def _needs_all_instances(use: NodeContext) -> bool:
-    """Returns whether `use` is expected to be a list, as in `join(",", x.id)` or `subnet_ids = x.id`."""
+    """Returns whether the fixed code `use` is expected to be a list, as in `subnet_ids = values(x)[*].id`."""
     if use.consuming_loop:
         return True
     if parameter := parameter_for(use):
@@ -127,7 +127,8 @@ def _needs_all_instances(use: NodeContext) -> bool:
     if use.consumer:
         return False
     takes_list = bool(expectation(use.module, use.placed).type.kinds & SEQUENCES)
-    # Only primitive elements count. If they're lists, as in `subnet_ids = x.subnets`, one instance would fit too.
+    # Each instance must be known to give a primitive value. If it may give a list, one instance could fill the
+    # argument: `subnet_ids = values(x)[*].subnets` may have to be `subnet_ids = x[each.key].subnets`.
     return takes_list and use.value().each.is_primitive
 
 
