@@ -83,6 +83,7 @@ def _network(prefix: str) -> IPv4Network | IPv6Network | None:
         return None
     if isinstance(network, IPv6Network) and network.overlaps(_IPV4_MAPPED):
         # Unlike Python, the engines treat an IPv4-mapped network such as "::ffff:10.0.0.0/104" as IPv4.
+        # A wider network such as "::/0" is skipped too, because its hosts and subnets may be IPv4-mapped.
         return None
     return network
 

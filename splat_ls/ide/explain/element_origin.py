@@ -27,6 +27,7 @@ def element_origin(collection: NodeContext) -> str | None:
         code = quoted_code(element)
         return f"the only element, {code}" if code else None
     # Say "an element" instead of "each element", because the code between `origin` and `collection` may filter.
+    # For simplicity, don't check whether it really does.
     if origin is not collection:
         return _an_element_of(origin)
     return each_element_of(origin) if quoted_code(origin) else None

@@ -77,8 +77,8 @@ def meaning(context: NodeContext) -> Explanation | None:
                 if splat.role is Role.MAP:
                     return _wrapped_map(splat)
             sentence = ". ".join(filter(None, (splat_sentence(found), find_caveat(context))))
-            # Show no equivalent for `var.untyped[*]`. Its purpose is to wrap a value that isn't a list, which a `for`
-            # can't do.
+            # Show no equivalent for a bare `var.untyped[*]`. Its purpose is to wrap a value that isn't a list, which a
+            # `for` can't do. With steps, as in `var.untyped[*].id`, assume that the source is a list.
             if any(splat.role is Role.UNKNOWN and not splat.site.each_steps for splat in found):
                 return Explanation(sentence)
             return Explanation(sentence, equivalent=to_for(node, context.source_text, context.scope))
@@ -101,6 +101,7 @@ def equivalent_splat(context: NodeContext, loop: For) -> str | None:
         return None
     # Also reject a splat that fails because a default or a tfvars value makes the loop's source a map.
     # `map-splat` would report that splat. An example is `var.jobs[*].id`, with no `type` and a map as the default.
+    # A failure in the plan isn't enough on its own: a missing `id`, for example, makes the loop fail too.
     if splat and context.in_plan.value(splat).error and context.in_plan.value(loop.source).is_map:
         return None
     return code

@@ -58,8 +58,8 @@ class _Loop(Record, dict=True):
 
         A variable that isn't a noun gives None, or "instance" in a loop over a block's instances.
 
-        The source's name only helps to read the variable. For example, `local.group_labels` suggests "label", but
-        each element may be a whole map of labels.
+        The source's name is only used if the variable matches or abbreviates it, because it can mislead on its own.
+        For example, in `for v in local.group_labels`, each `v` may be a whole map of labels, and not a "label".
         """
         name = self.node.value_name
         singular = element_noun(self.node.source, self.context.scope.bound)
@@ -193,7 +193,8 @@ def _map_sentence(loop: _Loop, key: Expression) -> str:
     keeps_values = loop.path_to(loop.node.body) == ""
     if keeps_keys and keeps_values and condition:
         return f"A map with {_subset(loop, condition, noun='entries')}"
-    # Say nothing if the key is too long to quote, because "A map with each host" alone doesn't help.
+    # If the loop keeps the values, its point is the new keys. Say nothing if the key can't be quoted, because
+    # "A map with each host" alone doesn't help.
     if keeps_values and not _keyed_by(loop):
         return ""
     return f"A map {_mapping(loop, key)}{_filter([loop])}"

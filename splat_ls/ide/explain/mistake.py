@@ -91,7 +91,10 @@ def find_caveat(context: NodeContext) -> str | None:
 
 
 def failures_in(context: NodeContext) -> list[FailureSite]:
-    """Returns the failures in a node and its descendants, except for mismatches with the attribute's expected type."""
+    """Returns the failures in a node and its descendants.
+
+    A mismatch with the attribute's expected type is left out, because the expression itself is valid.
+    """
     node = context.node
     failures = context.attribute.inference.failures
     if context.guard.reach is Tristate.NO and isinstance(node, Expression):
@@ -130,8 +133,8 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
             return from_finding(subject, finding, fails=_makes_fail(site, context))
-        # Report no mistake if the provider table lacks an attribute, and the finding about that is only a hint.
-        # Another version of the provider may have the attribute.
+        # An attribute that the provider table lacks is no mistake, because another provider version may have it.
+        # Its finding is only a hint. The exception is a likely typo, which gets a warning and was returned above.
         if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
             return None
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:

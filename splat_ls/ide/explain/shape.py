@@ -80,8 +80,8 @@ def values_of(context: NodeContext) -> Shape:
     """
     if not is_worth_evaluating(context):
         return Shape()
-    # Skip an object or tuple that no plan knows completely, because its items have separate hovers:
-    # `{ name = var.name, id = aws_vpc.main.id }`.
+    # Only show an object or tuple if some plan knows all of it. `{ name = var.name, id = aws_vpc.main.id }` would have
+    # a gap at `id`, and the user can still hover over `name` for the known part.
     if isinstance(context.node, Object | Tuple) and not any(value.is_wholly_known for value in Plans(context).values):
         return Shape()
     shape = shape_of(context)
@@ -104,7 +104,8 @@ def is_worth_evaluating(context: NodeContext) -> bool:
 def is_more_than_literal(node: Node) -> bool:
     """Returns whether a node contains a traversal, call, loop, conditional or binary operator.
 
-    A bare name doesn't count. For example, the result is true for `[var.name]`, but false for `["a"]` and `"${name}"`.
+    For example, the result is true for `[var.name]`, and false for `["a"]`.
+    It's also false for a bare loop variable, as in `"${name}"`. Inside a loop, check `reads_loop` too.
     """
     return any(isinstance(part, Traversal | Call | For | TemplateFor | Conditional | Binary) for part in walk(node))
 
@@ -193,6 +194,7 @@ def _splatted_argument(context: NodeContext) -> NodeContext | None:
         source = source.arguments[0]
     resource = whole_block(context, source)
     # Module calls are excluded, because a splat reads their outputs, which are unrelated to their arguments.
+    # Overridden resources are excluded, because an override file may replace the argument in `resource.block`.
     if resource is None or resource.block.type not in ("resource", "data") or resource.is_overridden:
         return None
     attribute = resource.block.attribute(step_name(splat.site.each_steps[0]) or "")

@@ -170,6 +170,7 @@ def _if_list(splat: Splat) -> str:
         return ""
     written = splat.context.in_plan.value(splat.site.source)
     # Omit the caveat if defaults or tfvars give a nonempty list: `variable "hosts" { default = [{ name = "web" }] }`.
+    # To be cautious, keep it for `[]`, which may only be a placeholder.
     if written.is_sequence and public_length(written):
         return ""
     return f", if {as_code(splat.source_text)} is a list"

@@ -71,7 +71,8 @@ def quoted_code(context: NodeContext, max_length: int = _MAX_QUOTED) -> str | No
     code = context.one_line_of()
     match context.node:
         case Traversal(source=Variable(), steps=steps) if all(isinstance(step, AttributeStep) for step in steps):
-            # A plain reference like `var.cluster.pools` is always quoted, because it contains no value.
+            # As an exception, quote a plain reference like `var.cluster.pools` at any length.
+            # That's safe even if its value is secret, because the code only has names.
             return code_span(code)
     # If the value has a sensitive part, the code may contain the secret itself: `[sensitive("…")]`.
     if len(code) > max_length or not may_show(context.value(), Detail.TYPE):
