@@ -54,8 +54,8 @@ def widened_to(common: Type, value: Value, peers: Value) -> Value:
 def _has_type_of(value: Value, peers: Value) -> bool:
     if peers.resource_type and peers.data is UNKNOWN:
         # All instances of a resource type have the same type, even if no schema is bundled for their provider.
-        # The exception is `terraform_data`, whose type depends on its `input`. It's the only resource whose `data`
-        # isn't `UNKNOWN`.
+        # The exception is `terraform_data`, whose type depends on its `input`. The test of `peers.data` excludes it,
+        # because it's the only resource that splat-ls stores as a dict of attribute values.
         return True
     if value.has_schema:
         return peers.known_attributes is value.known_attributes
@@ -100,8 +100,8 @@ def _collection(value: Value, peers: Value, *, may_coerce: bool) -> Value:
             # because that member may turn out to be a duplicate.
             result = result.marked([value.sensitive, perhaps(value.sensitive_within)])
             result = replace(result, computed=any_of([value.computed, perhaps(value.computed_within)]))
-    # Set `untyped=True`, which means "`element_type`, or no type at all", because an empty collection may have no
-    # element type. For example, `tolist([])` has none.
+    # `untyped=True` means "`element_type`, or no type at all". An empty collection such as `tolist([])` may have no
+    # element type. For simplicity, the flag is set even if `value` has members: it only makes the type less precise.
     type_ = one_of(kinds, replace(element_type, untyped=True))
     return replace(result, type=replace(type_, untyped=value.type.untyped))
 

@@ -43,7 +43,8 @@ class Patterns:
             if "/" not in line.rstrip("/ "):
                 is_excluded = glob.check_file(relative.removeprefix(parent)).include
             elif "**" in line or glob.check_file(parent).include is None:
-                # A glob with `**` is never skipped, because it can match both a folder and its files, as `a/**` does.
+                # Use the glob if it doesn't match the parent. As an exception, always use a glob with `**`, because
+                # Git can match it to both a folder and the folder's files: `a/**` matches `a/b/` and `a/b/c.tf`.
                 is_excluded = glob.check_file(relative).include
             else:
                 continue

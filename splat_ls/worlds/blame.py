@@ -61,8 +61,8 @@ def culprits(failure: ChildFailure, caller: Module, child: Module, evidence: Evi
     # 2. The argument that the failing value is a part of, such as `rules` if one of the rules has a misspelled key.
     yield from (name for name in origins if name in needed)
     if not is_absence(failure.site):
-        # 3. A changed argument that holds the failing value, unless that value is null, empty or a missing instance.
-        # It ranks above the bools of step 4, because a bool only turns on the code that reads the wrong value.
+        # 3. A changed argument that holds a wrong value. The bools of step 4 only turn on the code that reads it.
+        # A null, empty or missing value ranks below those bools, because such a value is normal while the code is off.
         yield from holding_the_value(changed)
     # 4. A changed bool. For example, `with_gateway = true` enables a block that indexes an empty default.
     yield from (name for name in changed if values[name].type.kind is Kind.BOOL)

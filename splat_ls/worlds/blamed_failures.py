@@ -39,7 +39,8 @@ class BlamedFailure(Record):
     def lacks_value(self) -> bool:
         """Whether the failing value is null, empty or missing, rather than of the wrong shape.
 
-        Also true if the result of a splat or `for` has too few elements, as in `(x[*].id)[2]` with two IDs.
+        Also true if the result of a splat or `for` causes any failure other than a type error. Typically, the result
+        has too few elements, as in `(x[*].id)[2]` with two IDs.
         """
         site = self.failure.site
         is_short_splat = site.provenance is not None and not site.failure.kind.is_about_type
@@ -78,6 +79,7 @@ def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeConte
         return False
     if failure.in_called_module.attribute.calls:
         # The failure is in a module that the child calls in turn. For some inputs, that call may have no instances.
+        # `recurs_from` wouldn't notice that, so play safe and exclude all nested calls.
         return False
     return Evidence.CERTAIN.accepts(failure.recurs_from(argument.module))
 
@@ -131,7 +133,7 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
     for variable in sorted(variables - unknown):
         value = caller.in_plan.value(variable)
         if value.data not in (None, ""):
-            # Only test unset variables, because each test costs an evaluation of the call.
+            # `is_unmade_choice` ignores a variable that's set, so don't spend an evaluation of the call on it.
             continue
         recurrence = failure.recurs_from(caller.with_unknown(unknown | {variable}))
         if not is_reportable(failure.site, recurrence):
