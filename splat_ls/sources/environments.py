@@ -113,7 +113,7 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
     undeclared = written.keys() - settable
     if "backend" in file.name and not _BACKEND_SETTINGS.isdisjoint(undeclared):
         # Skip a backend configuration, which is meant for `terraform init` and sets no variables.
-        # An example is a `backend.tfvars` that sets `bucket`, although the module has no `var.bucket`.
+        # This heuristic needs two signs: the file's name, and a setting such as `bucket` with no `var.bucket`.
         return
     yield from ((address, given) for address, given in written.items() if address in settable)
 
@@ -121,8 +121,9 @@ def _values(file: TfvarsFile, settable: AbstractSet[str]) -> Iterator[tuple[str,
 def _surely_set(file: TfvarsFile, values: Values) -> AbstractSet[str]:
     """Returns the addresses that a file sets. If the file doesn't parse, its text is searched for `name =`.
 
-    A file that doesn't parse mustn't count as empty. A half-typed `dev.tfvars` would then have no variable in common
-    with `prod.tfvars`, so `Environments.checked` would assume that the two files are used together.
+    For such a file, `values` doesn't help, because it lists every variable as unknown. An empty result would be wrong
+    too: a half-typed `dev.tfvars` would have no variable in common with `prod.tfvars`, so `Environments.checked` would
+    assume that the two files are used together.
     """
     if not is_unreadable(file.tree):
         return values.keys()

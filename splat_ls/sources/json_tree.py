@@ -186,7 +186,8 @@ class _JsonAttribute(Attribute):
 def _placed(string: Expression, start: RelOffset, end: RelOffset) -> Expression:
     """Gives a parsed string the span of its JSON token, if the string is only literal text.
 
-    A string such as `"web-${var.zone}"` is returned unchanged, because JSON escapes may shift the offsets of its parts.
+    A string such as `"web-${var.zone}"` is returned unchanged. Each of its parts would need a span of its own, and
+    JSON escapes make those spans hard to compute.
     """
     match string:
         case nodes.Template(parts=() | (nodes.Literal(),) as parts):

@@ -85,7 +85,7 @@ class ModuleIndex:
         return ModuleIndex(trees, self._tool, older=self)
 
     def calls(self) -> Iterator[ModuleCall]:
-        """Yields the module calls whose `source` and `version` are known, sorted by name."""
+        """Yields the module calls whose `source` is known, and whose `version` is known or unset, sorted by name."""
         for address in sorted(address for address in self.addresses if address.startswith("module.")):
             call = self.declaration(address)
             if call is None:
@@ -149,6 +149,7 @@ class ModuleIndex:
         if self._tool is Tool.EITHER and any(is_override(declaration.path) for declaration in written):
             # The declaration is ambiguous if the engines disagree about it. For example, if both files exist, Terraform
             # applies `override.tf`, but OpenTofu applies `override.tofu`.
+            # It doesn't count as disagreement if only one engine has the declaration.
             in_terraform = self._merge_for(Tool.TERRAFORM, written)
             in_opentofu = self._merge_for(Tool.OPENTOFU, written)
             if in_terraform and in_opentofu and not has_same_arguments(in_terraform, in_opentofu):
@@ -172,7 +173,7 @@ class ModuleIndex:
     def redeclarations(self) -> Mapping[Block, list[Declaration]]:
         """Maps a top-level block to those of its declarations that repeat the address of an earlier declaration.
 
-        Declarations in override files are included, although they're allowed to repeat an address.
+        Not all of them are mistakes. An override file may repeat an address, so `duplicate-name` skips such files.
         """
         counts = Counter(
             declaration.address

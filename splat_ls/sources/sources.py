@@ -134,7 +134,8 @@ class Sources(Generic[M_co]):
     def children(self) -> Mapping[str, M_co]:
         """The child modules, by call name.
 
-        This leaves out recursive calls, and any child whose blocks can't all be read.
+        This leaves out recursive calls. It also leaves out any child whose blocks can't all be read, because some of
+        its variables or outputs could wrongly seem to be missing.
         """
         # Detect recursion by configuration files only, because unrelated modules can share a tfvars file.
         own_files = set(filter(is_module_file, self.index.trees))

@@ -42,6 +42,7 @@ class TemplateFile(Attribute):
 
         The literal text is removed, and one space is appended instead: `IDs: ${ids}!` becomes `${ids} `.
         The text isn't needed, because it can't fail, and splat-ls only checks a template without rendering it.
+        A template with only one part is left unchanged, because `${ids}` alone needn't return a string.
         """
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:

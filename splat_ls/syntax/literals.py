@@ -30,7 +30,9 @@ def is_literal(text: str, value_start: RelOffset) -> bool:
     """Returns whether a value is a plain literal. Comments are ignored.
 
     A plain literal is a whole number, `true`, `false`, `null`, `{}`, a string, a heredoc, or a list like `[1, "a"]`.
-    A list may only hold whole numbers and strings. A string or heredoc with a `{` isn't plain.
-    Neither is a string with a backslash.
+    A string or heredoc with a `{` isn't plain, because it may have an interpolation.
+
+    The pattern is kept simple, so it misses some literals, such as `1.5`, `[true]` and strings with a backslash.
+    Those are parsed like any other value.
     """
     return _LITERAL.fullmatch(text, value_start) is not None

@@ -64,7 +64,7 @@ def parse_errors(tree: Tree, *, skip: Collection[Offset] = ()) -> Iterator[Parse
             yield from errors
             continue
         # Report only the first `VALUE` or `STRUCTURE` error of the block, because the other errors may be its symptoms.
-        # For example, a missing `}` merges two blocks, so an argument that both have seems to be set twice.
+        # For example, if a nested block lacks its `}`, it gets the outer block's arguments, which may repeat its own.
         first = next(error for error in errors if error.kind in (ParseErrorKind.VALUE, ParseErrorKind.STRUCTURE))
         yield replace(first, may_hide_splat=any(error.may_hide_splat for error in errors))
 
