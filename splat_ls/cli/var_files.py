@@ -31,7 +31,10 @@ def warn_of_missing_var_files(linter: Linter, files: Iterable[str], paths: Itera
 
 
 def warn_if_nothing_is_set(var_file: str, modules: Iterable[Module], problems: Problems) -> None:
-    """Warns of a `--var-file` that sets no variable of any of the modules that it applies to."""
+    """Warns of a `--var-file` that sets no variable of any of the modules that it applies to.
+
+    There's no warning if a syntax error may hide a variable's declaration (`may_declare_more`).
+    """
     for module in modules:
         index = module.sources.index
         variables = [address for address in index.addresses if address.startswith("var.")]

@@ -121,7 +121,7 @@ def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
     # `tuple[*]` and `values(object)[*]` are tuples, too.
     changed_levels = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
     if observer := _observer(context, changed_levels):
-        # Keep the type with `flatten`, which turns a list of scalars into a tuple.
+        # Keep the type with `flatten`, which returns a tuple. It merges nested lists, so to be safe, require scalars.
         # For example, `[for o in x : o.name] == []` becomes `flatten(x[*].name) == []`.
         if context.value().each.type.kind in SCALARS:
             return rewrite(context, f"flatten({new})", remark="stays a tuple")
@@ -185,6 +185,7 @@ def _outer_for(splat: Splat, naming: Naming) -> str | None:
     if _stays_tuple(splat):
         return loop + rest
     # No `tolist` is needed if an index follows, as in `x.*.a[0]`, because only one element is used.
+    # A following `[*]` does need it, because the splat of a tuple is a tuple too.
     if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):
         return loop + rest
     if source.type.kind not in (Kind.LIST, Kind.SET):
@@ -267,7 +268,7 @@ def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:
     if site.outer is None or site.outer.source_value(scope).type.kind is Kind.TUPLE:
         return False
     source = site.source_value(scope)
-    # The splat of a single value is a tuple, and a tuple's length is part of its type.
+    # The splat of a single value or a map wraps it in a tuple, and a tuple's length is part of its type.
     # For example, in `hosts[*].disk[*].size`, a null `disk` gives a shorter tuple than the other disks.
     if source.is_single or source.is_map:
         return True

@@ -129,8 +129,8 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # The result is always a tuple, so only the types of its elements can change. Scalars keep their types.
-        # `flatten` keeps a null list as an element, as in `flatten([on ? x[*].id : null])`, and that null is no scalar.
+        # The result is always a tuple, so only its elements can change type, and only if they aren't all scalars.
+        # A null list can hide among the scalars, because `flatten` keeps it: `flatten([on ? x[*].id : null])`.
         may_keep_null_list = values[0].each.null is not Nullness.NEVER
         has_only_scalars = _is_scalar(result.value().each) and not may_keep_null_list
         if change.depth > 0 and not has_only_scalars:
@@ -288,9 +288,9 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
-        # Mixed element types normally count as affected, to be safe. Numbers next to strings are an exception.
-        # For example, `concat(x[*].port, var.names)` is a list of strings if `x` is empty. It makes no difference
-        # whether the empty list has the element type `number` or none.
+        # Mixed element types count as affected, to be safe. The only exception made is for numbers next to strings.
+        # The numbers become strings anyway, so an empty list doesn't need its element type `number`.
+        # For example, `concat(x[*].port, var.names)` is a list of strings either way.
         if elements == {Kind.NUMBER, Kind.STRING}:
             return False
     return not _are_uniform([operand.type for operand in operands])
