@@ -136,6 +136,7 @@ def _missing_variables(use: _Use) -> Violation | None:
         reason += f", but `{meant}` is" if len(missing) == 1 else f". Should `{first}` be `{meant}`?"
     elif not reference.steps and (first.isupper() or use.template.text.startswith("#!")):
         # A name in capitals, or any name in a script, may be meant for the shell: `cd ${HOME}`.
+        # A name with steps, as in `${host.ip}`, is assumed to be meant for the template.
         reason += f". If it's for the shell, write `$${{{first}}}`"
     return use.violation(reference.root, reason)
 

@@ -95,6 +95,7 @@ def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
     is_loop_variable = undeclared.is_bare_word and bool(undeclared.reference.loops)
     if not (is_evident or is_loop_variable or completeness.is_whole):
         return None
+    # Skip a name that may be declared in code that doesn't parse. A loop variable can only be declared by its loop.
     if not is_loop_variable and completeness.may_hide(undeclared.names[-1]):
         return None
 
@@ -108,8 +109,8 @@ def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
     written = ".".join(names)
     cause = SharedCause(written)
     if len(names) == 1 and advice:
-        # Uses of a word only share a cause if they have the same correction.
-        # For example, `o` may mean `host` in one loop, and `disk` in the next.
+        # Unlike an address, a bare word can mean different things: `o` may mean `host` in one loop, and `disk` in the
+        # next. So its uses only share a cause if they have the same correction.
         cause = SharedCause(written, part=(advice,))
     return NameViolation(
         undeclared.span(len(names)),
