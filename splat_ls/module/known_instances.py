@@ -23,7 +23,7 @@ from splat_ls.value.value import Tristate, Value, number_value, object_value, st
 
 
 class Keyless(Record):
-    """Identifies a member by its position when it has no printable key, such as an object in a set."""
+    """Identifies a member by its position if its key is secret, or isn't a known string or integer."""
 
     position: int
 

@@ -131,6 +131,7 @@ def _may_set_more(block: Block) -> bool:
     """Returns whether a `module` or `variable` block may set arguments that `block.attributes` doesn't list.
 
     A nested block may be meant as an argument, like `tags { … }` in Terraform 0.11.
+    `lifecycle` and `validation` don't count, because they're real blocks of the language.
     A value that doesn't parse can swallow the arguments after it.
     """
     if any(nested.type not in ("lifecycle", "validation") for nested in block.blocks):
