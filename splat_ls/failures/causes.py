@@ -75,7 +75,7 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
     # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
-    # Skip it for a null operand: in `upper(rule.value.name)`, all steps worked, so `rule.value` has the right shape.
+    # That can't be why a function gets null: if `rule.value.name` is null, `rule.value` has the right shape.
     if site.step or site.failure.kind is not FailureKind.NULL:
         detectors.append(_one_object)
     detectors.append(_not_expanded)
@@ -136,7 +136,8 @@ def _swapped_variables(source: NodeContext) -> Cause | None:
 def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name: str) -> bool:
     """Returns whether a failure comes from confusing the key and the element of `loop`.
 
-    In `for host, name in …`, `host.ip` reads an attribute of the key, and `name => host` uses the element as a key.
+    For example, the author writes `for host, name in …` instead of `for name, host in …`.
+    Then `host.ip` fails because `host` is a string, and `name => host` fails because `name` is an object.
     """
     iteration = binding_iteration(site.context)
     if iteration is None or iteration.source.node is not loop.source:

@@ -152,9 +152,7 @@ def _describe_null(site: FailureSite) -> str:
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
         # Say "contains null" for `["a", null]`, and "is null" if the whole operand is null.
-        # A `value` with members may still be null, because `value` is the join over all instances and iterations.
-        # So also check `site.failure.actual`, the value that failed. For example, if the operand is `["a"]` in one
-        # instance and null in another, `value` has a member, but the right message is "is null".
+        # The operand may be `["a"]` in one instance and null in another, so also look at the value that failed.
         value = null.value()
         is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
         return f"{operand} is null" if is_null else f"{operand} contains null"
@@ -270,11 +268,10 @@ def _describe_mismatch(site: FailureSite) -> str:
             # Use the plural for a variadic function: "`merge` takes maps".
             expected = plural_kind(failure.expected)
     if failure.expected_by is ExpectedBy.ATTRIBUTE:
-        # Here `failure.expected` is a declared type, so messages may quote the attribute names in it.
-        # Any other expected type may be inferred from a secret value, whose keys mustn't be shown.
         if block := intended_block(context):
             name = as_code(context.placed.attribute.name)
             return f"{name} only takes this in a nested block, such as {as_code(block)}"
+        # The next two messages quote attribute names. Those come from a declared type, so they can't be secret.
         if missing := missing_names(failure.expected, failure.actual):
             subject = as_code(context.one_line_of()) if isinstance(context.node, Traversal) else "This object"
             return f"{subject} lacks {missing}"

@@ -89,7 +89,7 @@ class Difference(Record):
 def innermost_difference(expected: Type, actual: Value) -> Difference | None:
     """Returns the innermost attribute that doesn't fit, or None if no attribute is at fault.
 
-    The attribute's path looks like `disks[*].size`. It only has names that `expected` declares, and no keys or indexes.
+    The attribute's path looks like `disks[*].size`. Its names come from `expected`, and keys and indexes become `[*]`.
     """
     found = None
     path = ""

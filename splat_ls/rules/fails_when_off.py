@@ -21,7 +21,7 @@ from splat_ls.worlds.plan_failures import plan_failures
 
 
 class FailsWhenOff(Rule):
-    """Code that reads `x[0]`, although a variable can set its `count` to 0.
+    """Code that reads `x[0]`, although a variable can set the `count` of `x` to 0.
 
     With `count = var.audit ? 1 : 0`, this fails for `audit = false`, whatever the other variables are:
 

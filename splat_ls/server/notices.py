@@ -79,9 +79,9 @@ class Notices:
         return topic in self._seen
 
     def settle(self, topic: tuple[str, str]) -> None:
-        """Marks the slow search named by `topic` as finished, whether or not the search led to a warning.
+        """Records that a possible warning has been looked into, whether or not it was then shown.
 
-        Callers test `is_settled(topic)`, so that they only search once per session. For example, the topic
+        Callers test `is_settled(topic)`, so that a slow search only runs once. For example, the topic
         `("prod.tfvars", "var-files")` names the search for the file `prod.tfvars`, which the setting `var-files` lists.
         """
         self._seen.add(topic)
