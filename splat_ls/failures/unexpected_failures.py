@@ -117,16 +117,14 @@ def is_intended(site: FailureSite) -> bool:
 
 
 def _is_in_optional_block(site: FailureSite) -> bool:
-    """Returns whether a failure is in a conditional block, and the condition seems related to the failing code.
-
-    The condition is related if it reads the same iterator as the failing code, or if that code fails on purpose.
-    For example, a block with `for_each = each.value.kind == "disk" ? [1] : []` only reads `each.value.size` for disks.
-    """
+    """Returns whether a failure is in a conditional block whose condition seems to allow for the failure."""
     iteration = binding_iteration(site.context)
     for guard in site.failure.guard:
         if guard.holds is not Tristate.UNKNOWN or guard.condition is None:
             continue
         if iteration and mentions(guard.condition, iteration.names[-1]):
+            # The condition tests the same element that the failing code reads.
+            # For example, with `for_each = each.value.kind == "disk" ? [1] : []`, only disks need `each.value.size`.
             return True
         if is_assertion(site):
             # The block exists to raise an error. For example, it has `count = ok ? 0 : 1` and `tobool("Set a name")`.
@@ -183,9 +181,9 @@ def _probes_type(guard: Guard) -> bool:
 
 
 def _has_declared_type(site: FailureSite) -> bool:
-    """Returns whether the failing value has a fixed set of attributes, which an object literal in a local doesn't.
+    """Returns whether a declaration fixes the failing value's attributes, as for a variable, a block or an iterator.
 
-    That's true of a value from a variable or a block, and of an iterator like `each`, which only has `key` and `value`.
+    In contrast, the author can add a key to an object literal at any time.
     """
     if site.iterator:
         return True

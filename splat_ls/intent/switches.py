@@ -1,9 +1,11 @@
 """Recognizes blocks with at most one instance, and the code that only runs if that instance exists.
 
-`is_on` compares two sets of facts, such as "`var.a` is true". The instance exists if every needed fact is known.
+`is_on` compares two sets of facts, such as "`var.a` is true".
 
 - The needed facts come from the block's `count` or `enabled`. `count = var.a ? 1 : 0` needs `var.a` to be true.
 - The known facts come from a node's guard. At `x[0]` in `var.a && var.b ? x[0] : null`, both variables are true.
+
+The instance exists if the second set includes the first.
 """
 
 from __future__ import annotations

@@ -34,8 +34,8 @@ class IgnoredAttribute(Rule):
 
     Correct the name, or remove the attribute. A corrected name changes what's deployed.
 
-    An extra key in a `module` block or a tfvars file is reported, unless its value is null. An extra key in a local
-    is only reported if it's one typo away from an unset attribute, because other code may need that key.
+    An extra key in a `module` block or a tfvars file is reported, unless its value is null. In a local, other code
+    may need the extra key. So there, it's only reported if it's one typo away from an unset attribute.
 
     In tfvars, a typo in the name of the variable itself isn't reported.
 

@@ -35,8 +35,10 @@ class TemplateError(Rule):
         user_data = templatefile("${path.module}/hosts.tftpl", { domain = var.domain })
         # In hosts.tftpl:4, `domian` isn't passed, but `domain` is
 
-    It also reports a value that fails in the template, such as a list inside text, and a template that doesn't parse.
-    For a shell's `${HOME}`, write `$${HOME}`. It's a warning if only some inputs fail, or if `try` hides the failure.
+    For a shell's `${HOME}`, write `$${HOME}`.
+
+    The rule also reports a template that doesn't parse, and a value that fails in it, such as a list inside text.
+    It's a warning if only some inputs fail, or if `try` hides the failure.
 
     Only a literal path is followed, with or without `path.module`. A relative path starts at the root module, and the
     module that's being checked counts as the root. Unsaved changes to a template aren't checked. A template is skipped

@@ -40,14 +40,12 @@ class TemplateFile(Attribute):
     def value(self) -> Expression | None:
         """The parsed template, or None on a syntax error.
 
-        The literal text is removed, and one space is appended instead: `IDs: ${ids}!` becomes `${ids} `.
-        The text isn't needed, because it can't fail, and splat-ls only checks a template without rendering it.
-        A template with only one part is left unchanged, because `${ids}` alone needn't return a string.
+        The literal text is left out, because it can't fail, and splat-ls never renders a template.
         """
         template = parse_template(self.text)
         if template is None or len(template.parts) < 2:
             return template
-        # The space is needed so that interpolations are still converted to strings. If `ids` is a list,
+        # Add one space of text, so that interpolations are still converted to strings. If `ids` is a list,
         # `IDs: ${ids}` fails, but `${ids}` alone would just return the list.
         text = Literal(template.end, template.end, " ")
         return replace(template, parts=(*_without_text(template.parts), text))

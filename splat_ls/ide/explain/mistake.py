@@ -133,8 +133,7 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
         is_serious = finding.severity.reaches(Severity.WARNING)
         if site and is_serious:
             return from_finding(subject, finding, fails=_makes_fail(site, context))
-        # An attribute that the provider table lacks is no mistake, because another provider version may have it.
-        # Its finding is only a hint. The exception is a likely typo, which gets a warning and was returned above.
+        # A mere hint about an unknown resource attribute is no mistake: another provider version may have it.
         if site and site.failure.kind is FailureKind.UNLISTED and finding.severity is Severity.HINT:
             return None
         if is_serious and subject.node is context.node and Topic.SOURCE in finding.topics:
@@ -163,11 +162,10 @@ def _findings(context: NodeContext) -> Sequence[Finding]:
 
 
 def _with_repair(attribute: AttributeContext, finding: Finding) -> Finding:
-    """Returns `finding` with its fix added, if that fix edits the shared cause instead of the failing use.
+    """Adds the fix that edits a finding's cause, such as a local that makes ten expressions fail.
 
     `_findings` omits such a fix, because validating the same edit for every use would be slow.
     To get the fix, this function checks `attribute` again, but only within `finding.span`.
-    For example, if one mistake in a local makes ten expressions fail, the fix for all ten is an edit of the local.
     """
     if finding.cause is None or not finding.cause.has_repair:
         return finding
