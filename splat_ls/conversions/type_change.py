@@ -129,7 +129,7 @@ def _call_effects(argument: NodeContext, call: Call, change: TypeChange) -> _Eff
     elif name == "lookup":
         yield from _lookup_effects(argument, call, change)
     elif _returns_tuple_anyway(argument, call):
-        # The result is always a tuple, so only its elements can change type, and only if they aren't all scalars.
+        # The result is always a tuple, so the change only shows if the result has collections as elements.
         # A null list can hide among the scalars, because `flatten` keeps it: `flatten([on ? x[*].id : null])`.
         may_keep_null_list = values[0].each.null is not Nullness.NEVER
         has_only_scalars = _is_scalar(result.value().each) and not may_keep_null_list
@@ -288,8 +288,7 @@ def _affects_unification(context: NodeContext, change: TypeChange, operands: Seq
     """Returns whether a change to a node can change how some operands are converted to one type."""
     if change == TypeChange(only_if_empty=True) and context.value().each.type.kind is Kind.NUMBER:
         elements = {operand.each.type.kind for operand in operands}
-        # Mixed element types count as affected, to be safe. The only exception made is for numbers next to strings.
-        # The numbers become strings anyway, so an empty list doesn't need its element type `number`.
+        # Numbers next to strings become strings anyway, so an empty list doesn't need its element type `number`.
         # For example, `concat(x[*].port, var.names)` is a list of strings either way.
         if elements == {Kind.NUMBER, Kind.STRING}:
             return False

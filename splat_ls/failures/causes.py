@@ -74,9 +74,10 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
     """Yields the possible causes of a failure, the most likely first."""
     parts = list(upstream(site.context))
     detectors: list[Callable[[NodeContext], Cause | None]] = [empty_fallback, _swapped_variables]
-    # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
-    # That can't be why a function gets null: if `rule.value.name` is null, `rule.value` has the right shape.
-    if site.step or site.failure.kind is not FailureKind.NULL:
+    is_null_operand = site.step is None and site.failure.kind is FailureKind.NULL
+    if not is_null_operand:
+        # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
+        # A null operand rules that out: if `upper(rule.value.name)` gets null, `rule.value` does have a `name`.
         detectors.append(_one_object)
     detectors.append(_not_expanded)
     expected = site.failure.expected

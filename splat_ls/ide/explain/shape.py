@@ -126,7 +126,7 @@ def type_of(context: NodeContext) -> Outline:
 
 
 def written_type(context: NodeContext) -> Outline | None:
-    """Returns the type that defaults or tfvars give an untyped node. The type never contains keys from tfvars."""
+    """Returns the type that an untyped node has in a plan. The type never contains keys from tfvars."""
     if not is_untyped(context.value()):
         return None
     context = first_environment(context)

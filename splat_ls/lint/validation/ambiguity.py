@@ -83,7 +83,7 @@ def _may_read_key(before: NodeContext, after: NodeContext) -> bool:
     for splat in splats(before):
         has_untyped_members = splat.role is Role.MAP and not splat.source_value.each.type.kinds
         if has_untyped_members and splat.site.each_steps and not splat.source_value.is_instance_map:
-            # A key is only ruled out if the old code fails in the plan, and the fixed code works.
+            # `port` may be a key if the old code works in the plan, or if the fix doesn't make it work.
             still_fails = any(after.contains(site.context) for site in failure_sites(after.attribute.in_plan))
             return still_fails or not failures_at(before)
     return False

@@ -104,7 +104,7 @@ def _has_unchecked_reader(context: NodeContext) -> bool:
     is_member = isinstance(context.consumer, ObjectItem | Tuple) and not context.enclosing_loops
     if is_member and any(use.is_for_each for use in uses):
         # The value is part of one entry of a `for_each`, as in `{ a = { ip = x[*].ip }, b = … }`.
-        # Outside a loop, each entry has its own code, so a fix only changes `a`.
+        # Each entry is written out separately, so a fix only changes `a`.
         # If `a` and `b` then differ in type, `each.value.ip` has no single type for validation to check.
         return True
     if any(is_opaque(use) for use in uses):
