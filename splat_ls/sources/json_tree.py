@@ -35,7 +35,7 @@ _TOKEN: Final = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|[][{}]|[^][{}\s,:]+')
 """Matches a string, bracket, number or keyword in valid JSON. It's needed because `json` doesn't report offsets."""
 
 _NOTHING: Final = nodes.Variable(0, 0, "")
-"""Replaces a template or type that doesn't parse. Nothing declares the empty name, so its value is unknown."""
+"""Replaces a template or type that doesn't parse. Its empty name can't be declared, so its value is unknown."""
 
 
 class _Object(dict[str, Any]):

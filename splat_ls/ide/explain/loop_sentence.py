@@ -58,7 +58,7 @@ class _Loop(Record, dict=True):
 
         A variable that isn't a noun gives None, or "instance" in a loop over a block's instances.
 
-        The source's name is only used if the variable matches or abbreviates it, because it can mislead on its own.
+        The source's name can complete an abbreviated variable, but is too unreliable to supply the noun by itself.
         For example, in `for v in local.group_labels`, each `v` may be a whole map of labels, and not a "label".
         """
         name = self.node.value_name

@@ -46,7 +46,7 @@ class Listing(Record):
     cells: Mapping[InstanceKeys, Cell]
     """The value in each instance or iteration.
 
-    A listing that's shown as one row without instance keys has the single key `()`, as in `dev = (no instances)`.
+    If a single row stands for the whole listing, it's stored under `()`. An example is `dev = (no instances)`.
     """
     row_count: int = 1
     """The number of instances or iterations, including those that weren't evaluated."""
@@ -184,7 +184,7 @@ def _key_lines(rows: Sequence[InstanceKeys], width: int) -> list[str]:
         left_by_others = width - (sum(lengths) - length)
         room = max(left_by_others, width // len(levels))
         for row, code in enumerate(distinct_lines(codes, room)):
-            # `code` is "" if this row has fewer keys than another, because a loop over an unknown source adds no key.
+            # Skip the padding that `zip_longest` has added to a row with fewer keys than the others.
             if code:
                 lines[row] += f"[{code}]"
     return lines

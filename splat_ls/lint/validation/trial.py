@@ -69,7 +69,8 @@ def changes_shape(before: NodeContext, after: NodeContext) -> bool:
     # The original is a traversal. Each of its splats suggests one level of lists.
     old_splats = splats(before)
     if old_splats and not old_splats[0].site.each_steps:
-        # `map[*]` is a list with one map in it. The fixes `map` and `values(map)` both have a different shape.
+        # A bare `map[*]` doesn't fail, so other code may rely on its actual shape: a list with one map in it.
+        # Both of its fixes, `map` and `values(map)`, change that shape.
         return True
     if isinstance(after.node, For):
         return after.node.braces or not old_splats
