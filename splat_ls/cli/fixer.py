@@ -43,7 +43,7 @@ class Change(Record, frozen=False):
 
 
 class Fixer:
-    """Fixes files as unsaved text in the workspace. Each round only checks the modules that read a changed file."""
+    """Fixes files in memory. Each round only checks the modules that read a changed file."""
 
     def __init__(self, linter: Linter, files: Sequence[str], *, unsafe: bool) -> None:
         self._linter = linter

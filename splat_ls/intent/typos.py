@@ -24,7 +24,7 @@ def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
     """Returns the `names` that only add words to `written`, only drop words, or reorder them.
 
     For example, `report_queue` matches `nightly_report_queue`, `queue` and `queue-report`, but not `mail_queue`.
-    Only the matches with the fewest added or dropped words are returned. Of these three, that's `queue-report`.
+    Only the matches with the fewest added or dropped words are returned. Here, that's `queue-report`.
     """
     written_words = set(_words(written))
     distances = {}
@@ -56,7 +56,7 @@ def is_typo(value: Value, written: str) -> bool:
 def is_misspelling(written: str, known: str) -> bool:
     """Returns whether `written` is almost surely a typo for `known`. Assumes that the names are one typo apart.
 
-    This test is stricter than `is_typo`. It also treats a different short word as deliberate, as in `var.zone_a` and
+    This test accepts fewer names than `is_typo`. It treats a different short word as deliberate, as in `var.zone_a` and
     `var.zone_b`.
     """
     return not _is_related(written, known) and not _differs_in_short_word(_words(written), _words(known))

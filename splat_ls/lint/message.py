@@ -29,7 +29,8 @@ class Message(Record):
     """Whether to blame the arguments of a `module` block, with the prefix "With the arguments of the module".
 
     This flag is set if the code fails only in `World.PLAN`, and no variable of the checked module causes the failure.
-    The arguments are then the likely cause: a plan passes them to the child, while the "any caller" world doesn't.
+    The arguments are then the likely cause, because splat-ls only uses them for a child's outputs in a plan.
+    Outside a plan, it infers the outputs from the types of the child's variables, even if an argument is a literal.
     For example, `module.net.vpc.id` fails if the call passes `create = false`, which makes the output `vpc` null.
     """
 

@@ -171,7 +171,7 @@ class ModuleIndex:
 
     @cached_property
     def redeclarations(self) -> Mapping[Block, list[Declaration]]:
-        """Maps a top-level block to those of its declarations that repeat the address of an earlier declaration.
+        """The declarations that repeat an earlier address, grouped by their top-level block.
 
         Not all of them are mistakes. An override file may repeat an address, so `duplicate-name` skips such files.
         """
