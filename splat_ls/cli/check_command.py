@@ -94,9 +94,9 @@ def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
 
-    # A folder that only holds shared code isn't checked as a module, so nothing checks its tfvars files.
-    # Record those files, so that the summary counts them.
-    # An example is `shared/prod.tfvars`, if other folders have symbolic links to every code file in `shared`.
+    # `links.files` leaves out a folder like `shared` if other folders have symbolic links to all of its code files.
+    # Such a folder isn't a module, so nothing checks `shared/prod.tfvars`.
+    # Record those tfvars files, so that the summary says that they weren't checked.
     coverage = linter.problems.coverage
     checked = set(map(os.path.realpath, coverage.environments))
     for target in set(files).difference(links.files):

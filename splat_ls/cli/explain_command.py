@@ -92,7 +92,7 @@ def _report(finding: Finding) -> str:
 def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
     """Yields a sentence that describes the expression, and equivalent code. For a mistake, also the likely repair."""
     if explanation.is_mistake:
-        # Only print the sentence as an introduction to an "It means" or "Probably meant" line.
+        # Print the sentence only if an "It means" or "Probably meant" line follows.
         # By itself, the sentence would repeat the finding that's printed later.
         if explanation.equivalent or explanation.repair:
             yield explanation.sentence

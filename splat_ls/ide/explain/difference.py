@@ -101,7 +101,7 @@ def _kept_entries(groups: Mapping[str, Group], width: int) -> dict[str, dict[_Ke
         still_alike = [(row, other) for row, other in alike if str(column.get(row)) == str(column.get(other))]
         is_first = not all(kept[row] for row in column)
         if not is_first and len(still_alike) == len(alike):
-            fillers.append(key)  # The entry distinguishes no more rows than the kept entries do.
+            fillers.append(key)  # The entry doesn't tell apart any rows that still look alike.
         elif keep(key, least_room=_MIN_WIDTH if is_first else _MIN_ROOM):
             alike = still_alike
     # Stop adding fillers to a row after the first filler that doesn't fit. A later filler might fit, but trying every
