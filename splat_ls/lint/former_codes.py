@@ -1,7 +1,7 @@
 """The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
 
-When a change moves findings to another rule, add a row to `_BY_WORLD` or a table like it. `scripts/compare.py` shows
-the hidden findings that reappear. Don't update the cases in `_older_codes`, because they describe past releases.
+When a change moves findings to another rule, make `former_codes` yield their old code, preferably from a table.
+`scripts/compare.py` shows the hidden findings that reappear. Never change an existing case, because users rely on it.
 """
 
 from __future__ import annotations
