@@ -134,10 +134,9 @@ class FailureSite(Record):
 
     @property
     def always_fails(self) -> bool:
-        """True if both of these hold:
+        """Whether the failure stops every plan in which the enclosing block has an instance.
 
-        - The failure stops every plan in which the enclosing block has an instance.
-        - The failure also happens with the values from tfvars and defaults.
+        The module's own plan must have the failure too. That excludes a block that the defaults or tfvars switch off.
         """
         return self.failure.stops >= Stops.WITH_ANY_INSTANCE and self.recurs_in(self.attribute.in_plan) is not None
 

@@ -102,6 +102,7 @@ def one_value_fixes(context: NodeContext) -> Iterator[Fix | None]:
     yield from own_element(context, splat.site.source, splat.each_code)
     if has_at_most_one(splat):
         if context.enclosing_try or null_fails_at(context):
+            # Offer `[0]` first.
             # For an empty list, `[0]` fails and `one` returns null. In `try`, only a failure triggers the fallback.
             # Where null fails too, as in a string, `one` gains nothing over the simpler `[0]`.
             yield proven(replace_node(context, f"{splat.source_code}[0]{splat.each_code}"))
