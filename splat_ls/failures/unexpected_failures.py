@@ -181,7 +181,7 @@ def _probes_type(guard: Guard) -> bool:
 
 
 def _has_declared_type(site: FailureSite) -> bool:
-    """Returns whether a declaration fixes the failing value's attributes, as for a variable, a block or an iterator.
+    """Returns whether the failing value's attributes are declared, as for a variable, a block or an iterator.
 
     In contrast, the author can add a key to an object literal at any time.
     """

@@ -134,7 +134,8 @@ def null_splat_fix(splat: Splat) -> Fix | None:
         case (IndexStep(), *_):
             # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
             return None
-    # More steps follow a legacy splat. Replace only the source, because `[*]` would change what those steps apply to.
+    # Keep the `.*` and replace only the source, because later steps apply to the splat's whole result.
+    # An example is the `[*]` in `var.disks.*.size[*]`.
     return proven(replace_node(splat.context, source, splat.site.source))
 
 

@@ -21,7 +21,7 @@ def is_idiom(splat: Splat) -> bool:
     if has_trait(context.consuming_function, Trait.TAKES_OPTIONAL):
         return True
     if splat.site.each_steps:
-        return False  # As a heuristic, a loop over `x[*].id` is taken to mistake `x` for a list.
+        return False  # An author who loops over `x[*].id` probably thinks that `x` is a list.
     return context.is_dynamic_for_each or context.consuming_loop is not None
 
 

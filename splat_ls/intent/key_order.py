@@ -171,7 +171,8 @@ def needs_original_order(context: NodeContext) -> bool:
         if has_trait(use.consuming_function, Trait.IGNORES_ORDER):
             continue
         if use.consuming_function == "zipmap" and not _has_unsorted_partner(use):
-            # In `zipmap(keys(x), x[*].id)`, the keys are sorted, so the IDs should be sorted by key too.
+            # A list that's paired with a sorted list has to be sorted too, or the pairs get mixed up.
+            # An example is the `x[*].id` in `zipmap(keys(x), x[*].id)`.
             continue
         if use.consumer is None and expectation(use.module, use.placed).type.kind is Kind.SET:
             # An argument that's a set, such as `vpc_security_group_ids`, discards the order.

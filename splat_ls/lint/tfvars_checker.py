@@ -97,7 +97,7 @@ def _findings(
             elif fixes:
                 # The only other violation with a fix is a typo in an optional key, which the engines silently drop.
                 # Append the correct spelling of the key to `place`, which identifies the finding in a baseline.
-                # Otherwise, all undeclared keys of an object would have the same `place`, which omits them.
+                # Otherwise, all undeclared keys of an object would have the same `place`.
                 # A baseline entry for one of those keys could then hide a new typo.
                 place += f".{fixes[0].replacement}"
             finding = Finding(
