@@ -154,8 +154,6 @@ def _repair(finding: Finding) -> Fix | None:
             return fix
     if finding.best_fix or not finding.fixes:
         return finding.best_fix
-    if any(fix.applicability is Applicability.ALTERNATIVE for fix in finding.fixes):
-        return None
     first = finding.fixes[0]
     return first if first.applicability is Applicability.UPDATE else None
 

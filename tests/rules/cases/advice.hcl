@@ -77,12 +77,12 @@ resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 locals { a = aws_instance.maybe.*.ipv6_addresses[var.size] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[var.size]` applies to the whole list, not to each element
 #> manual: Use `aws_instance.maybe[var.size].ipv6_addresses`
-#> alternative: Use `aws_instance.maybe[*].ipv6_addresses[var.size]` (for each element)
+#> manual: Use `aws_instance.maybe[*].ipv6_addresses[var.size]` (for each element)
 
 locals { a = aws_instance.web.*.ipv6_addresses[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `aws_instance.web[0].ipv6_addresses`
-#> alternative: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
+#> manual: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
 
 ### Only for a resource's attribute that's known to be a list may the index be meant for each element
 locals { a = other_thing.two.*.id[0] }

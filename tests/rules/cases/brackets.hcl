@@ -71,8 +71,8 @@ resource "aws_instance" "this" {
   count           = var.size
   security_groups = [terraform_data.three[*].id]
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
-#> alternative: Use `terraform_data.three[count.index].id` instead of `terraform_data.three[*].id`
+#> manual: Use `terraform_data.three[*].id` (without the brackets)
+#> manual: Use `terraform_data.three[count.index].id` instead of `terraform_data.three[*].id`
 }
 
 ### `try` passes the nested list on
@@ -98,8 +98,8 @@ resource "aws_instance" "this" {
   count           = length(var.hosts)
   security_groups = [var.hosts[*].name]
 #>                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `var.hosts[*].name` (without the brackets)
-#> alternative: Use `var.hosts[count.index].name` instead of `var.hosts[*].name`
+#> manual: Use `var.hosts[*].name` (without the brackets)
+#> manual: Use `var.hosts[count.index].name` instead of `var.hosts[*].name`
 }
 
 ### No item has a star in the place of an index

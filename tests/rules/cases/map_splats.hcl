@@ -166,7 +166,7 @@ resource "aws_instance" "this" {
   security_groups = [terraform_data.site[*].id]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id` without the brackets
-#> alternative: Use `terraform_data.site[each.key].id`
+#> manual: Use `terraform_data.site[each.key].id`
 }
 
 ### The readers of a wrong splat have no findings

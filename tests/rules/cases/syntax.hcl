@@ -24,7 +24,7 @@ locals { a = var.hosts.*.name[index(var.names, "a-name-that-is-rather-long")] }
 locals { a = false ? var.hosts.*.nics[0] : [] }
 #>                   ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[0].nics`
-#> alternative: Use `var.hosts[*].nics[0]` (for each element)
+#> manual: Use `var.hosts[*].nics[0]` (for each element)
 
 locals { a = false ? terraform_data.single[*].id : [] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.single` is a single resource
