@@ -85,7 +85,7 @@ def _page(rule: Rule, *, examples: bool) -> list[str]:
 
 
 def _report(finding: Finding) -> str:
-    advice = f": use {finding.fixes[0].advice()}" if finding.fixes else ""
+    advice = f": use {finding.advice.advice()}" if finding.advice else ""
     return f"{finding.severity.value.capitalize()}: {finding.message}{advice} ({finding.code})"
 
 

@@ -41,8 +41,13 @@ def ordered_loop(context: NodeContext, source: Expression, steps: str) -> str | 
     return f"[for {', '.join(loop.names)} in {keys.code} : {instances}[{key}]{steps}{condition}]"
 
 
-def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str = "") -> Iterator[Fix | None]:
-    """Yields the fixes that apply `steps` to each element of a map, and `rest` to the list of the results."""
+def list_fixes(
+    context: NodeContext, source: Expression, steps: str, rest: str = "", remark: str = ""
+) -> Iterator[Fix | None]:
+    """Yields the fixes that apply `steps` to each element of a map, and `rest` to the list of the results.
+
+    `remark` is for the title of the fix with `values`, if that's the only fix.
+    """
     values = f"values({context.placed.text_of(source)})"
     if steps:
         values += f"[*]{steps}"
@@ -50,7 +55,7 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
         values = f"({values})"  # Without parentheses, the splat would apply `rest` to each element.
     loop = ordered_loop(context, source, steps)
     if loop is None:
-        yield proven(replace_node(context, values + rest))
+        yield proven(replace_node(context, values + rest, remark=remark))
         return
 
     # There are two fixes: `by_key` sorts the instances by key, and `in_order` keeps the order that `count` gave them.
@@ -59,7 +64,7 @@ def list_fixes(context: NodeContext, source: Expression, steps: str, rest: str =
     by_key = replace_node(context, values + rest, remark=SORTED_BY_KEY)
     in_order = for_update(replace_node(context, loop + rest, remark="keeps the order"))
     in_order = in_order and replace(in_order, keeps_order=True)
-    if is_used_by_position(context):
+    if rest or is_used_by_position(context):
         yield from (in_order, by_key)
     else:
         yield from (by_key, in_order)

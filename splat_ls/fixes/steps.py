@@ -11,15 +11,16 @@ from splat_ls.failures.map_keys import skipped_key
 from splat_ls.fixes.fix import Fix, alternative, guess, manual, proven
 from splat_ls.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.fixes.replace import replace_node, with_replaced
-from splat_ls.fixes.splat import index_first
+from splat_ls.fixes.splat import FOR_EACH_ELEMENT, index_first
 from splat_ls.intent.instance_keys import is_nested_block
 from splat_ls.intent.switches import has_at_most_one
 from splat_ls.intent.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.semantic.references import definition, number_of, prefix
-from splat_ls.semantic.splats import Splat
+from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.render import equivalent_steps
 from splat_ls.splat.site import Role, step_name
+from splat_ls.splat.to_full import to_full
 from splat_ls.syntax.identifiers import is_name
 from splat_ls.syntax.nodes import AttributeStep, Call, Expression, For, Traversal, has_splat
 from splat_ls.value.type import Kind
@@ -149,6 +150,11 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
     # For a `list(map(string))`, `var.tags.keys` probably doesn't mean `var.tags[*].keys`.
     may_lack_name = element.type.kind is Kind.MAP and site.name not in (element.names or ())
     proven_if_known = manual if may_lack_name else proven
+    if site.splat and site.splat.site.marker in [splat.site.each_end for splat in splats(context)]:
+        # The `[*]` of `x.*.nics[*].ip` applies to the whole list, but is meant for each `nics`.
+        swapped = to_full(node, context.source_text, context.scope).swapped
+        yield replace_node(context, swapped, remark=FOR_EACH_ELEMENT)
+        return
     if site.splat:
         if is_nested_block(context, collection):
             # Most nested blocks occur once, so prefer `[0]`, as in `x[*].root_block_device[0].volume_id`.

@@ -15,15 +15,23 @@ from splat_ls.module.module import Module
 from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import argument_context, through_locals
 from splat_ls.semantic.optional_collections import optional_collection
-from splat_ls.semantic.readers import final_uses, is_kept_by_consumer, key_steps, parameter_for, readers_in_child
+from splat_ls.semantic.readers import (
+    final_uses,
+    is_kept_by_consumer,
+    key_steps,
+    parameter_for,
+    readers_in_child,
+    variable_uses,
+)
 from splat_ls.semantic.references import exact_address, indexed_list
 from splat_ls.semantic.splats import splats
 from splat_ls.sources.declaration import Declaration, Repetition
-from splat_ls.splat.from_for import steps_from
+from splat_ls.splat.from_for import COUNTERS, steps_from
 from splat_ls.splat.render import before_splat, one_line
 from splat_ls.syntax.nodes import (
     Binary,
     Call,
+    Conditional,
     For,
     FullSplatStep,
     IndexStep,
@@ -136,6 +144,21 @@ def is_used_by_position(context: NodeContext) -> bool:
         # An index after a legacy splat picks an element by position, as in `x.*.id[0]`.
         return True
     return any(_takes_position(use, context) for use in final_uses(context, passes_on=_keeps_order))
+
+
+def are_keys_read(context: NodeContext) -> bool:
+    """Returns whether a loop or `dynamic` block over a node reads keys, which a list would turn into positions.
+
+    That's true of `x` in `{ for k, v in x : k => v.id }`. A key that's called `i` or used as a number is a position.
+    """
+    keys: list[NodeContext] = []
+    for use in final_uses(context, passes_on=lambda use: isinstance(use.consumer, Conditional)):
+        loop = use.consuming_loop
+        if loop and loop.key_name and loop.key_name not in COUNTERS:
+            keys += variable_uses(use.parent, loop.key_name)
+        elif use.is_dynamic_for_each:
+            keys += [step.parent for step in key_steps(use)]
+    return bool(keys) and not any(map(is_used_as_number, keys))
 
 
 def is_used_as_number(use: NodeContext) -> bool:

@@ -16,10 +16,11 @@ from splat_ls.lint.rule import Violation
 from splat_ls.module.variant import World
 from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.definitions import through_locals
-from splat_ls.semantic.references import block_reference
+from splat_ls.semantic.references import block_reference, number_of
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
 from splat_ls.syntax.nodes import Tuple, has_splat
+from splat_ls.value.type import Kind
 
 _BY_WORLD: Final = {
     # The key is `(world, lacks_value)`, where `lacks_value` means that the failing value is null, empty or missing.
@@ -38,7 +39,12 @@ CODES_BEFORE_FIX: Final = {"wrong-instance-key": ("type-mismatch", "missing-spla
 For example, `fix` rewrites `x.*.id[2]` as `x[2].id`. A `type-mismatch` there then becomes a `wrong-instance-key`.
 """
 
-_FAILING_STEPS: Final = frozenset({"missing-splat", "splat-index", "type-mismatch", "unknown-attribute"})
+_TYPE_ERRORS: Final = {
+    SiteKind.MISSING_SPLAT: "missing-splat",
+    SiteKind.SPLAT_INDEX: "splat-index",
+    SiteKind.MISMATCH: "type-mismatch",
+    SiteKind.UNKNOWN_ATTRIBUTE: "unknown-attribute",
+}
 _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "matchkeys"})
 """Passing a single object to one of these functions used to be a `type-mismatch`. Today it's a `missing-splat`."""
 
@@ -87,9 +93,15 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
         case FailureSite() if code == "wrong-instance-key":
             # A wrong key from a loop used to be a type mismatch: `[for zone in local.zones : x[zone]]`.
             yield "type-mismatch"
-        case FailureSite() if code in _FAILING_STEPS and subject.step and has_splat(context.node):
+        case FailureSite() if code in _TYPE_ERRORS.values() and subject.step and has_splat(context.node):
             # A splat with a failing step used to be inferred as a list, so it was reported where a list isn't allowed.
             # For example, `"id-${x[*].id[0]}"` was a `splat-in-string`. Today, the failing `[0]` is reported instead.
+            yield from _codes_of_use(context)
+        case _ if code == "map-splat" and _was_one_object(violation):
+            # The source used to count as one object, so its failures were type errors: `keys(local.ports[*])`.
+            yield from (_TYPE_ERRORS[FailureSite(context.attribute, failure).kind] for failure in violation.explains)
+        case Splat() if code == "map-splat" and subject.source_value.merged_map:
+            # The splat of a `merge` with an unknown part used to be inferred as a valid list.
             yield from _codes_of_use(context)
         case Splat() if code == "map-splat" and subject.source_value.is_from_module:
             # This case isn't about releases: a finding also changes its code when `terraform init` installs a module.
@@ -114,6 +126,16 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A single object passed as a list used to be a type mismatch: `chunklist(aws_instance.app, 2)`.
             # Here, `app` is a single object because it has OpenTofu's `enabled` instead of `count`.
             yield "type-mismatch"
+
+
+def _was_one_object(violation: Violation) -> bool:
+    """Returns whether a `map-splat` is like `keys(object[*])`, `object[*][0].id` or `{}[*].id`."""
+    splat = violation.subject
+    if not isinstance(splat, Splat) or not splat.site.each_steps:
+        return violation.cause is not None and violation.cause.has_repair
+    source = splat.source_value
+    is_object = source.type.kind is Kind.OBJECT and not source.is_instance_map
+    return is_object and (source.length == 0 or number_of(splat.site.each_steps[0]) is not None)
 
 
 def _codes_of_use(context: NodeContext) -> Iterator[str]:

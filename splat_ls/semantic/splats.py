@@ -27,6 +27,11 @@ class Splat(Record, dict=True):
         return self.site.source_value(self.context.scope)
 
     @property
+    def in_plan(self) -> Splat:
+        """The same splat, evaluated with defaults and tfvars."""
+        return Splat(self.context.in_plan, self.site)
+
+    @property
     def star(self) -> Step:
         return self.site.traversal.steps[self.site.marker]
 

@@ -141,3 +141,13 @@ async def test_after_updating_references_a_message_mentions_moved_blocks(tmp_pat
     assert editor.messages == []
     await editor.run(action["command"]["command"], *action["command"]["arguments"])
     assert "need `moved` blocks" in editor.messages[0]
+
+
+def test_a_repair_comes_before_a_new_spelling(tmp_path):
+    text = HOSTS + 'output "a" { value = "names: ${var.hosts.*.name}" }\n'
+    file = Editor(tmp_path).open("main.tf", text)
+    found = file.actions(text.index("*"))
+    assert found[0]["title"] == 'Use `join(", ", var.hosts[*].name)`'
+    (respelling,) = [action for action in found if action["title"] == "Use `var.hosts[*].name`"]
+    assert not respelling.get("isPreferred")
+    assert "Legacy splat syntax" in [diagnostic["message"] for diagnostic in file.diagnostics]

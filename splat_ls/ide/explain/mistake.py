@@ -198,7 +198,8 @@ def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_ad
         sentence = f"Fails: {as_clause(sentence)}"
 
     repair = _as_for(subject, finding.fixes[0].replacement) if finding.fixes and has_advice else None
-    if finding.category is Category.LEGACY and isinstance(subject.node, Traversal):
+    has_legacy_index = not maps and any(splat.site.rest for splat in splats(subject))
+    if (finding.category is Category.LEGACY or has_legacy_index) and isinstance(subject.node, Traversal):
         # For a legacy splat, add the equivalent loop. It shows what the index in `x.*.nics[0].ip` really applies to.
         loop = to_for(subject.node, subject.source_text, subject.scope)
         return Mistake(sentence, meaning=loop, repair=repair, finding=finding)
@@ -208,7 +209,8 @@ def _from_finding(subject: NodeContext, finding: Finding, *, fails: bool, has_ad
 def _map_sentence(splat: Splat, *, fails: bool) -> str:
     """Describes the splat of a map briefly, because editors show the finding's full message in the same popup."""
     source = splat.source_value
-    kind = "an object" if source.type.kind is Kind.OBJECT and not source.is_instance_map else "a map"
+    is_object = source.type.kind is Kind.OBJECT and not (source.is_instance_map or source.merged_map)
+    kind = "an object" if is_object else "a map"
     sentence = f"{source_phrase(splat)} is {kind}"
     if fails:
         return sentence

@@ -99,7 +99,7 @@ var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ?
 var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
 var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
-local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`
+local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`. It means:
 var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
 var.site[*]                              # A list with the value in it, or an empty list if it's null
 var.site[*].index                        # A list with the `index` of `var.site`, or an empty list if that's null

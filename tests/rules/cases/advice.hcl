@@ -28,7 +28,7 @@ locals { a = var.backup[*].name }
 
 ### These still are maps
 locals { a = merge(var.sites, { extra = var.sites["eu"] })[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…var.sites, { extra = var.sites["eu"] })` is an object, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…var.sites, { extra = var.sites["eu"] })` is a map, not a list
 #> unsafe: Use `values(merge(var.sites, { extra = var.sites["eu"] }))[*].name`
 #> update: Use `[for o in merge(var.sites, { extra = var.sites["eu"] }) : o.name]`
 #> update: Use `{ for k, o in merge(var.sites, { extra = var.sites["eu"] }) : k => o.name }` (keeps the keys)
@@ -129,7 +129,7 @@ locals { a = terraform_data.single[0].id }
 resource "terraform_data" "this" {
   for_each = toset(var.names)
   input    = element(terraform_data.named[*].id, count.index)
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `terraform_data.named[each.key].id` for the whole call
 #>                                               ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
 #> update: Use `terraform_data.named[each.key].id` for the whole call
@@ -138,7 +138,7 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = terraform_data.site
   input    = terraform_data.site.*.id[count.index]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> update: Use `terraform_data.site[each.key].id`
 #>                                    ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
 #> update: Use `terraform_data.site[each.key].id` for the whole expression
@@ -147,9 +147,9 @@ resource "terraform_data" "this" {
 resource "terraform_data" "this" {
   for_each = toset(var.names)
   input    = element(terraform_data.site[*].id, count.index)
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.site)[*].id`
-#> manual: Use `[for o in terraform_data.site : o.id]`
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id]` (sorted by key)
 #>                                              ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
 #> update: Use `index(var.names, each.value)`
 }

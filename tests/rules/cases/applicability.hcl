@@ -24,6 +24,7 @@ locals { a = try(terraform_data.site[*], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
@@ -41,6 +42,7 @@ locals { a = jsonencode(terraform_data.site[*]) }
 #>                      ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> manual: Use `values(terraform_data.site)`
 #> manual: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 locals { a = jsonencode(terraform_data.named.id) }
 #>                      ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
@@ -57,6 +59,7 @@ output "a" { value = length(terraform_data.site[*]) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 resource "terraform_data" "this" {
   provisioner "local-exec" { environment = terraform_data.site.id }
@@ -118,7 +121,7 @@ resource "terraform_data" "this" { input = concat(var.off ? [] : var.null_list, 
 variable "users" { default = {} }
 resource "terraform_data" "user" { for_each = var.users }
 resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform_data.off[0].id] }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.user` uses `for_each`, so it's a map, not a list
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.user` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.user)[*].id`
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
@@ -130,6 +133,7 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
+#> manual: Use `terraform_data.sorted`
   count = length(local.ids)
 }
 
@@ -180,7 +184,7 @@ resource "aws_instance" "this" { depends_on = [local.ids] }
 
 resource "aws_vpc" "site" { for_each = var.sites }
 locals { a = aws_vpc.site[*].added_next_year }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `aws_vpc.site` uses `for_each`, so it's a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `aws_vpc.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(aws_vpc.site)[*].added_next_year`
 #> update: Use `[for o in aws_vpc.site : o.added_next_year]`
 #> update: Use `{ for k, o in aws_vpc.site : k => o.added_next_year }` (keeps the keys)
@@ -207,6 +211,7 @@ output "a" { value = length(terraform_data.sorted[*]) == 1 }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
+#> manual: Use `terraform_data.sorted`
 
 locals { ids = terraform_data.sorted.id }
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` uses `for_each`, so it needs a key
@@ -249,25 +254,25 @@ locals {
 
 ### No type says that one value belongs here
 resource "other_thing" "this" { password = var.on ? terraform_data.site[*].id : null }
-#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 resource "other_thing" "this" { passwords = terraform_data.site[*].id }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 locals { a = { id = terraform_data.site[*].id } }
-#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 locals { a = format("CN=%v", terraform_data.site[*].id) }
-#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -278,13 +283,13 @@ locals { a = var.on ? var.any : (var.off ? var.hosts.name : null) }
 #> guess: Use `var.hosts[0].name` (only the first)
 
 locals { a = { subnet_id = terraform_data.site[*].id } }
-#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 resource "other_thing" "this" { address = terraform_data.site[*].id }
-#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -303,7 +308,7 @@ resource "aws_instance" "this" {
 #> manual: Use `[for o in other_thing.keyed : o.groups]`
 #> guess: Use `other_thing.keyed[each.key].groups` (if the keys match)
   vpc_security_group_ids = terraform_data.site[*].id
-#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
   user_data              = join(",", other_thing.keyed[*].id)
@@ -389,7 +394,7 @@ resource "other_thing" "this" {
 }
 
 locals { a = { ids = terraform_data.site[*].id } }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -508,7 +513,7 @@ resource "terraform_data" "pool" {
   input    = { size = 1 }
 }
 locals { a = [for input in terraform_data.pool[*].input : input.sise] }
-#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.pool` uses `for_each`, so it's a map, not a list
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pool` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.pool)[*].input`
 #> manual: Use `[for o in terraform_data.pool : o.input]`
 #> manual: Use `{ for k, o in terraform_data.pool : k => o.input }` (keeps the keys)
@@ -517,7 +522,7 @@ locals { a = [for input in terraform_data.pool[*].input : input.sise] }
 resource "terraform_data" "this" {
   for_each = var.on ? terraform_data.site[*].id : null
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 #>                                                ^^^^ warning type-mismatch: `for_each` doesn't take null
 #> manual: Use `toset([])`
@@ -552,11 +557,13 @@ resource "terraform_data" "this" { triggers_replace = terraform_data.sorted[*] }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> manual: Use `values(terraform_data.sorted)`
 #> manual: Use `[for o in terraform_data.sorted : o]`
+#> manual: Use `terraform_data.sorted`
 
 resource "terraform_data" "this" { input = terraform_data.sorted[*] }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> manual: Use `values(terraform_data.sorted)`
 #> manual: Use `[for o in terraform_data.sorted : o]`
+#> manual: Use `terraform_data.sorted`
 output "a" { value = terraform_data.this.output }
 
 ### `depends_on` takes no shape at all
@@ -566,7 +573,7 @@ resource "aws_eip" "this" { depends_on = [terraform_data.three[*]] }
 
 ### `address` is singular, though it ends in an s
 resource "other_thing" "this" { address = terraform_data.site[*].id }
-#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                                        ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id`
 #> manual: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -716,6 +723,7 @@ resource "terraform_data" "size" { input = length(terraform_data.site[*]) }
 #>                                                ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 output "name" { value = "n${length([terraform_data.three[*].id])}" }
 #>                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
@@ -725,6 +733,7 @@ locals { a = [for size in [length(terraform_data.site[*])] : size == 1 ? "one" :
 #>                                ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 ### Another mistake in the attribute may never be reached
 locals { settings = { keys = [terraform_data.three[*].id], names = [for host in var.hosts : host.nmae] } }

@@ -7,7 +7,7 @@ locals { nested = [terraform_data.three[*].id] }
 output "a" { value = local.nested[0] }
 
 locals { a = setproduct([terraform_data.site[*].id], var.names) }
-#>                       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -18,9 +18,9 @@ locals { a = [var.hosts.*.nics[0]] }
 #> manual: Use `var.hosts[0].nics`
 
 resource "aws_instance" "this" { security_groups = [terraform_data.site.*.id[0]] }
-#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `(values(terraform_data.site)[*].id)[0]`
-#> manual: Use `[for o in terraform_data.site : o.id][0]`
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `(values(terraform_data.site)[*].id)[0]` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id][0]` (sorted by key)
 
 ### Brackets that nest a list by mistake
 locals {
@@ -36,6 +36,7 @@ locals { a = [terraform_data.site[*]] }
 #>            ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 resource "aws_instance" "this" {
   count           = var.on ? 1 : 0

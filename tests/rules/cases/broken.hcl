@@ -79,7 +79,7 @@ resource "terraform_data" "this" {
 
 locals {
   a = concat(terraform_data.named[*].id, local.b)
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
 #> update: Use `[for o in terraform_data.named : o.id]`
   b = try([], local.a)

@@ -332,7 +332,7 @@ module "child" {
   source = "./child"
 #>         ^^^^^^^^^ warning type-mismatch: The module's `output.id` fails: `upper` takes a string, not a list
   ids    = terraform_data.site[*].id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 #> manual: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
@@ -344,9 +344,9 @@ output "id" { value = [var.ids, upper([])] }
 module "child" {
   source = "./child"
   ids    = terraform_data.site[*].id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.site)[*].id`
-#> manual: Use `[for o in terraform_data.site : o.id]`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id]` (sorted by key)
 }
 #- child/main.tf
 variable "ids" { type = list(string) }
@@ -355,9 +355,9 @@ output "id" { value = var.ids[0] }
 module "child" {
   source = "./child"
   ids    = terraform_data.site[*].id
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.site)[*].id`
-#> manual: Use `[for o in terraform_data.site : o.id]`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id]` (sorted by key)
 }
 #- child/main.tf
 variable "ids" { type = list(string) }

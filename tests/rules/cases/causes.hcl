@@ -232,6 +232,7 @@ locals {
 #>      ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.sorted)`
 #> update: Use `[for o in terraform_data.sorted : o]`
+#> manual: Use `terraform_data.sorted`
   a   = concat(local.all, "a")
 #>                        ^^^ error type-mismatch: `concat` takes lists, not a string
 #> update: Use `["a"]`

@@ -194,8 +194,8 @@ locals { a = [for k in var.names : terraform_data.site.id] }
 
 locals { a = terraform_data.named.*[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` is a map, so `[*]` wraps it in a one-element list
-#> manual: Use `values(terraform_data.named)[0]`
-#> manual: Use `[for o in terraform_data.named : o][0]`
+#> manual: Use `values(terraform_data.named)[0]` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o][0]` (sorted by key)
 
 ### A block with `enabled`
 locals { a = terraform_data.enabled[0] }

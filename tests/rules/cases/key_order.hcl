@@ -1,94 +1,94 @@
 ### The list that the keys come from
 resource "terraform_data" "copy" { for_each = terraform_data.named }
 locals { a = element(terraform_data.copy[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.copy` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.copy` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.copy[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.copy)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.copy : o.id]`
+#> manual: Use `[for o in terraform_data.copy : o.id]` (sorted by key)
 
 resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : var.zones }
 locals { a = element(terraform_data.some[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.some)[*].id`
-#> manual: Use `[for o in terraform_data.some : o.id]`
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.some : o.id]` (sorted by key)
 
 resource "terraform_data" "some" { for_each = var.on ? var.zones : toset(var.names) }
 locals { a = element(terraform_data.some[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.some)[*].id`
-#> manual: Use `[for o in terraform_data.some : o.id]`
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.some : o.id]` (sorted by key)
 
 resource "terraform_data" "some" { for_each = toset(var.any) }
 locals { a = element(terraform_data.some[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.some)[*].id`
-#> manual: Use `[for o in terraform_data.some : o.id]`
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.some : o.id]` (sorted by key)
 
 resource "terraform_data" "some" { for_each = toset(var.zones) }
 locals { a = element(terraform_data.some[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.some)[*].id`
-#> manual: Use `[for o in terraform_data.some : o.id]`
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.some` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.some)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.some : o.id]` (sorted by key)
 
 resource "terraform_data" "host" {
   for_each = { for host in var.hosts : host.name => host }
   input    = var.tags
 }
 output "a" { value = [for host in var.names : terraform_data.host[*].input[host]] }
-#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.host)[*].input[host]`
 #> manual: Use `[for o in terraform_data.host : o.input[host]]`
 #> manual: Use `{ for k, o in terraform_data.host : k => o.input[host] }` (keeps the keys)
 
 ### Code that relies on positions
 output "a" { value = terraform_data.named.*.id[0] }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.named[k].id][0]` (keeps the order)
 #> manual: Use `(values(terraform_data.named)[*].id)[0]` (sorted by key)
-#> manual: Use `[for o in terraform_data.named : o.id][0]`
+#> manual: Use `[for o in terraform_data.named : o.id][0]` (sorted by key)
 
 locals { a = { for i, id in terraform_data.named[*].id : i => id } }
-#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.named : o.id]`
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 #> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
 
 locals { a = zipmap(reverse(var.names), terraform_data.named[*].id) }
-#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.named : o.id]`
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 
 resource "aws_instance" "this" { vpc_security_group_ids = slice(terraform_data.named[*].id, 0, 1) }
-#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.named : o.id]`
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 
 locals { ids = terraform_data.named[*].id }
-#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.named : o.id]`
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 output "a" { value = [local.ids[0]] }
 
 ### Code that doesn't
 resource "aws_instance" "this" { vpc_security_group_ids = terraform_data.named[*].id }
-#>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
 #> update: Use `[for o in terraform_data.named : o.id]`
 
 output "a" { value = formatlist("id-%s", terraform_data.named[*].id) }
-#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
 #> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.site)[*].id), 0) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.sorted)[*].id`
-#> update: Use `[for o in terraform_data.sorted : o.id]`
+#> unsafe: Use `values(terraform_data.sorted)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.sorted : o.id]` (sorted by key)
 
 ### The keys only exist if a switch is on
 resource "terraform_data" "some" { for_each = var.on ? toset(var.names) : toset([]) }
@@ -104,29 +104,29 @@ locals { a = terraform_data.some[0].id }
 ### The keys come from a loop
 resource "terraform_data" "host" { for_each = { for host in var.hosts : host.name => host } }
 locals { a = element(terraform_data.host[*].id, 0) }
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
 #> update: Use `[for host in var.hosts : terraform_data.host[host.name].id]` (keeps the order)
 #> manual: Use `values(terraform_data.host)[*].id` (sorted by key)
-#> manual: Use `[for o in terraform_data.host : o.id]`
+#> manual: Use `[for o in terraform_data.host : o.id]` (sorted by key)
 
 ### The keys are written in the order of `values`, or not
 resource "terraform_data" "pair" { for_each = { a = 1, b = 2 } }
 locals { a = element(terraform_data.pair[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pair` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.pair)[*].id`
-#> update: Use `[for o in terraform_data.pair : o.id]`
+#> unsafe: Use `values(terraform_data.pair)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.pair : o.id]` (sorted by key)
 
 resource "terraform_data" "pair" { for_each = { b = 1, a = 2 } }
 locals { a = element(terraform_data.pair[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.pair` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.pair)[*].id`
-#> manual: Use `[for o in terraform_data.pair : o.id]`
+#> manual: Use `values(terraform_data.pair)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.pair : o.id]` (sorted by key)
 
 ### A loop or a splat passes the order on
 locals { a = element([for id in terraform_data.site[*].id : upper(id)], 0) }
-#>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.site)[*].id`
-#> manual: Use `[for o in terraform_data.site : o.id]`
+#>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id]` (sorted by key)
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
 
 locals { a = toset((terraform_data.site[*])[*].id) }
@@ -137,7 +137,7 @@ locals { a = toset((terraform_data.site[*])[*].id) }
 ### The order is lost on the way, so no fix has to keep it
 locals {
   ids  = terraform_data.named[*].id
-#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
 #> update: Use `[for o in terraform_data.named : o.id]`
   more = concat(local.ids, ["a"])
@@ -145,31 +145,31 @@ locals {
 }
 
 locals { a = toset(var.on ? terraform_data.named[*].id : []) }
-#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
 #> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = toset(flatten([for zone in var.zones : terraform_data.named[*].id])) }
-#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.named)[*].id`
 #> manual: Use `[for o in terraform_data.named : o.id]`
 #> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
 
 ### The other list is sorted by key as well, or not
 locals { a = zipmap(values(terraform_data.site)[*].id, terraform_data.site[*].id) }
-#>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 
 locals { a = zipmap(keys(terraform_data.named), terraform_data.named[*].id) }
-#>                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#>                                              ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.named)[*].id`
 #> update: Use `[for o in terraform_data.named : o.id]`
 
 locals { a = zipmap(var.names, terraform_data.site[*].id) }
-#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.site)[*].id`
-#> manual: Use `[for o in terraform_data.site : o.id]`
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.site : o.id]` (sorted by key)
 
 ### An index after the splat picks no instance
 resource "aws_instance" "site" { for_each = var.sites }

@@ -7,11 +7,13 @@ locals { a = [for all in terraform_data.site[*] : [for tags in [var.tags] : keys
 #>                       ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 locals { a = [[for all in terraform_data.site[*] : all.id], [for all in [var.tags] : keys(all)]] }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 resource "terraform_data" "this" { for_each = var.tags[*] }
 #>                                            ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
@@ -22,16 +24,18 @@ locals { for_each = terraform_data.site[*] }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
 #> unsafe: Use `values(terraform_data.site)`
 #> update: Use `[for o in terraform_data.site : o]`
+#> manual: Use `terraform_data.site`
 
 locals { a = length(var.tags.*[0]) }
 #>                  ^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
-#> update: Use `values(var.tags)[0]`
-#> update: Use `[for o in var.tags : o][0]`
+#> update: Use `values(var.tags)[0]` (sorted by key)
+#> update: Use `[for o in var.tags : o][0]` (sorted by key)
 
 locals { a = [for name in var.names : var.tags[*]] }
 #>                                    ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
 #> update: Use `values(var.tags)`
 #> update: Use `[for o in var.tags : o]`
+#> manual: Use `var.tags`
 
 ### A `dynamic` block for a map that may be null
 resource "aws_instance" "this" {
@@ -53,25 +57,28 @@ locals { a = var.sites[*].ips["eu"] }
 
 locals { a = var.sites.*.tags["eu"] }
 #>           ^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
-#> unsafe: Use `var.sites["eu"].tags`
+#> manual: Use `values(var.sites)[*].tags["eu"]` (for each element)
+#> manual: Use `var.sites["eu"].tags`
 
 locals { a = other_thing.keyed[*].id["eu"] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `other_thing.keyed["eu"].id`
+#> guess: Use `values(other_thing.keyed)[*].id["eu"]` (for each element)
 
 data "other_thing" "site" { for_each = var.sites }
 resource "terraform_data" "this" {
   for_each = var.sites
   input    = data.other_thing.site[*].id[each.key]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `data.other_thing.site` uses `for_each`, so it's a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `data.other_thing.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `data.other_thing.site[each.key].id`
+#> guess: Use `values(data.other_thing.site)[*].id[each.key]` (for each element)
 }
 
 ### Only the `for_each` of an `import` needs a tuple
 import {
   to = terraform_data.single
   id = join(",", terraform_data.site[*].id)
-#>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> unsafe: Use `values(terraform_data.site)[*].id`
 #> update: Use `[for o in terraform_data.site : o.id]`
 }
@@ -110,9 +117,7 @@ locals { a = upper(var.sites.ips[*]) }
 resource "aws_instance" "this" {
   dynamic "ebs_block_device" {
     for_each = terraform_data.site[*].id
-#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.site)[*].id`
-#> update: Use `[for o in terraform_data.site : o.id]`
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
     iterator = disk
     content { device_name = disk.key }
@@ -122,19 +127,21 @@ resource "aws_instance" "this" {
 ### `element` picks an instance, unless its index is 0
 locals { a = element(terraform_data.sorted[*], 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
-#> update: Use `values(terraform_data.sorted)`
-#> update: Use `[for o in terraform_data.sorted : o]`
+#> update: Use `values(terraform_data.sorted)` (sorted by key)
+#> update: Use `[for o in terraform_data.sorted : o]` (sorted by key)
 
 ### An index takes the map out of the list again
 locals { a = (terraform_data.sorted[*])[0]["eu"].id }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `terraform_data.sorted` is a map, so `[*]` wraps it in a one-element list
 
-### A mistake in the content says nothing against the idiom
+### The idiom is a mistake if the content fails because of it
 resource "other_thing" "this" {
   dynamic "tag" {
     for_each = concat(var.tags[*], [])
     content { name = upper(tag.value) }
-#>                         ^^^^^^^^^ error type-mismatch: `upper` takes a string, not a map
+#>                         ^^^^^^^^^ error map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(var.tags)` in `for_each`
+#> manual: Use `[for o in var.tags : o]` in `for_each`
   }
 }
 
@@ -150,8 +157,9 @@ module "remote" {
   for_each = var.sites
 }
 locals { a = module.remote[*].zones[var.name] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `module.remote` uses `for_each`, so it's a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `module.remote` uses `for_each`, so it's a map, not a list
 #> manual: Use `module.remote[var.name].zones`
+#> guess: Use `values(module.remote)[*].zones[var.name]` (for each element)
 
 resource "aws_instance" "site" { for_each = var.sites }
 output "a" { value = aws_instance.site[*].tags["Name"] }
@@ -164,7 +172,7 @@ output "a" { value = aws_instance.site[*].tags["Name"] }
 resource "aws_instance" "this" {
   for_each        = var.sites
   security_groups = [terraform_data.site[*].id]
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.site)[*].id` without the brackets
 #> manual: Use `terraform_data.site[each.key].id`
 }
@@ -193,7 +201,7 @@ resource "other_thing" "this" {
 ### An untyped `merge` is judged by its value
 variable "extra" { default = {} }
 locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: With the default of `var.extra`, `…a" }, b = { cidr = "b" } }, var.extra)` is an object, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…a" }, b = { cidr = "b" } }, var.extra)` is a map, not a list
 #> manual: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
 #> manual: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
 #> manual: Use `{ for k, o in merge({ a = {…}, var.extra) : k => o.cidr }` (keeps the keys)
@@ -212,8 +220,12 @@ variable "defaults" { default = { cidr = "10.0.1.0/24" } }
 variable "extra" { default = {} }
 locals { a = merge(var.defaults, var.extra)[*].cidr }
 
-### Without a value, it may be a map or one object
+### One part of a `merge` shows that it's a map
 locals { a = merge(terraform_data.site, var.any)[*].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(terraform_data.site, var.any)` is a map, not a list
+#> manual: Use `values(merge(terraform_data.site, var.any))[*].id`
+#> manual: Use `[for o in merge(terraform_data.site, var.any) : o.id]`
+#> manual: Use `{ for k, o in merge(terraform_data.site, var.any) : k => o.id }` (keeps the keys)
 
 locals { a = merge(var.any, var.any)[*] }
 
@@ -243,3 +255,124 @@ variable "backup" { type = map(any) }
 locals { a = var.backup[*].name }
 #- terraform.tfvars
 backup = null
+
+### A loop over a bare splat reads a member's attribute
+locals { a = [for site in var.sites[*] : site.ips] }
+#>                        ^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `var.sites`
+
+locals { a = [for site in { eu = { id = 1 } }.* : site.id] }
+#>                        ^^^^^^^^^^^^^^^^^^^^^ error map-splat: `{ eu = { id = 1 } }` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `{ eu = { id = 1 } }`
+
+### A loop over one optional object is an idiom
+variable "rule" { type = map(any) }
+locals { a = [for rule in var.rule[*] : rule.port] }
+
+locals { a = [for tags in var.tags[*] : tags.owner] }
+
+locals { a = [for sites in var.sites[*] : sites.eu.ips] }
+
+### No fix loses keys that are read
+locals { a = { for k, v in terraform_data.site[*] : k => v.id } }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `terraform_data.site`
+
+locals { ids = terraform_data.site[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+locals { a = [for name, id in local.ids : "${name}=${id}"] }
+
+resource "other_thing" "this" {
+  dynamic "site" {
+    for_each = var.sites[*]
+#>             ^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `var.sites`
+    content { ips = { (site.key) = site.value.ips } }
+  }
+}
+
+### A key that's used as a number is a position
+locals { a = [for n, id in terraform_data.sorted[*].id : "${n + 1}. ${id}"] }
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.sorted)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.sorted : o.id]` (sorted by key)
+
+### The key of an instance directly after the splat works
+locals { a = terraform_data.site[*]["eu"].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `[terraform_data.site["eu"].id]`
+
+resource "aws_instance" "this" { subnet_id = terraform_data.site[*]["eu"].id }
+#>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `terraform_data.site["eu"].id`
+
+variable "keys" { default = ["eu"] }
+resource "aws_vpc" "keyed" { for_each = toset(var.keys) }
+locals { a = aws_vpc.keyed[*].eu.id }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `aws_vpc.keyed` uses `for_each`, so it's a map, not a list
+#> manual: Use `[aws_vpc.keyed["eu"].id]`
+
+### A position after the splat
+locals { a = var.sites.*.ips[0] }
+#>           ^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> unsafe: Use `(values(var.sites)[*].ips)[0]` (sorted by key)
+#> update: Use `[for o in var.sites : o.ips][0]` (sorted by key)
+#> guess: Use `values(var.sites)[*].ips[0]` (for each element)
+
+locals { a = terraform_data.named[*].id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `(values(terraform_data.named)[*].id)[0]` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id][0]` (sorted by key)
+
+### An index after an untyped attribute is only a guess, unless the name is a plural
+locals { a = other_thing.keyed[*].zone[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> guess: Use `(values(other_thing.keyed)[*].zone)[0]` (sorted by key)
+#> guess: Use `[for o in other_thing.keyed : o.zone][0]` (sorted by key)
+#> guess: Use `values(other_thing.keyed)[*].zone[0]` (for each element)
+
+locals { a = other_thing.keyed[*].zone["x"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> guess: Use `values(other_thing.keyed)[*].zone["x"]` (for each element)
+
+locals { a = other_thing.keyed[*].zones[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `other_thing.keyed` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(other_thing.keyed)[*].zones[0]`
+#> update: Use `[for o in other_thing.keyed : o.zones[0]]`
+#> manual: Use `{ for k, o in other_thing.keyed : k => o.zones[0] }` (keeps the keys)
+
+### A misplaced parenthesis
+locals { a = values(terraform_data.site[*].id) }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.site)[*].id` for the whole call
+
+### An untyped variable whose default is an empty map
+variable "users" { default = {} }
+locals {
+  a = var.users[*].mail
+#>    ^^^^^^^^^^^^^^^^^ warning map-splat: With its default, `var.users` is an object, not a list
+#> manual: Use `values(var.users)[*].mail`
+#> manual: Use `[for o in var.users : o.mail]`
+#> manual: Use `{ for k, o in var.users : k => o.mail }` (keeps the keys)
+  b = var.users[*]
+  c = try(var.users[*].mail, [])
+  d = length(var.users) > 0 ? var.users[*].mail : []
+}
+
+### A `merge` with an unknown part may be one object
+locals {
+  a = merge({ limits = { cpu = 1 } }, var.any)[*].name
+  b = merge(var.tags, var.any)[*].name
+  c = merge(terraform_data.site, var.any)[*]["eu"].id
+}
+
+### A comment with the code of a type error still hides the splat of an object
+locals {
+  ports = { http = { port = 80 } }
+  a     = keys(local.ports[*])   # splat-ls: ignore[type-mismatch]
+  b     = local.ports[*][0].port # splat-ls: ignore[splat-index]
+  c = [for p in local.ports[*] :
+    p.port # splat-ls: ignore[unknown-attribute]
+  ]
+}

@@ -19,12 +19,12 @@ resource "terraform_data" "app" {
 resource "terraform_data" "app" {
   for_each = var.sites
   connection { host = terraform_data.app[*].id }
-#>                    ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.app` uses `for_each`, so it's a map, not a list
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.app` uses `for_each`, so it's a map, not a list
 #> manual: Use `self.id`
   provisioner "local-exec" { command = terraform_data.app[count.index].id }
 #>                                                        ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
   provisioner "local-exec" { command = element(terraform_data.app[*].id, count.index) }
-#>                                             ^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.app` uses `for_each`, so it's a map, not a list
+#>                                             ^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.app` uses `for_each`, so it's a map, not a list
 #>                                                                       ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
 }
 

@@ -42,3 +42,24 @@ locals { a = var.zones.1 }
 #>           ^^^^^^^^^^^ error missing-splat: `var.zones` is a set, so it has no `[1]`
 #> manual: Use `tolist(var.zones)[1]`
 #> guess: Use `var.zones` (all elements)
+
+### A splat after a legacy splat is meant for each element
+locals { a = flatten(var.hosts.*.nics[*].ip) }
+#>                   ^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> manual: Use `var.hosts[*].nics[*].ip` (for each element)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: Each element is a list, so it has no `ip`
+#> manual: Use `var.hosts[*].nics[*].ip` (for each element)
+
+locals { a = var.any.*.nics[*].ip }
+#>           ^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> safe: Use `(var.any[*].nics)[*].ip`
+#> manual: Use `var.any[*].nics[*].ip` (for each element)
+
+### `element` with the instance's own index expects one element for each instance
+resource "terraform_data" "this" {
+  count = length(var.hosts)
+  input = element(var.hosts.*.nics[0], count.index)
+#>                ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> manual: Use `var.hosts[*].nics[0]` (for each element)
+#> manual: Use `var.hosts[0].nics`
+}

@@ -85,8 +85,8 @@ variable "v" {
 }
 locals { a = element(var.v[*].id, 0) }
 #>                   ^^^^^^^^^^^ warning map-splat: `var.v` is a map, not a list
-#> unsafe: Use `values(var.v)[*].id`
-#> update: Use `[for o in var.v : o.id]`
+#> unsafe: Use `values(var.v)[*].id` (sorted by key)
+#> update: Use `[for o in var.v : o.id]` (sorted by key)
 
 ### But `--unsafe` doesn't break a plan that works with it
 variable "v" {
