@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 import click
 
 from splat_ls.cli.expression import Snippet
-from splat_ls.conversions.conversions import Refusal, convert_to_for, convert_to_legacy, convert_to_splat
+from splat_ls.conversions.conversion import Conversion, Refusal, rewrite
+from splat_ls.conversions.conversions import full_form, legacy_form, other_forms, why_no_splat
+from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.layout import formatted
+from splat_ls.semantic.context import NodeContext
+from splat_ls.semantic.splats import splats
+from splat_ls.splat.render import one_line
 from splat_ls.syntax.nodes import For
 
 _FORMS: Final = {"for": "a `for` expression", "splat": "a splat", "legacy": "a legacy splat"}
-_CONVERSIONS: Final = {"for": convert_to_for, "splat": convert_to_splat, "legacy": convert_to_legacy}
 
 
-def convert_command(*, expression: str, form: str, path: str) -> int:
+def convert_command(*, expression: str, form: str, path: str, unsafe: bool) -> int:
     """Prints an expression in another form and returns the exit status."""
     if expression == "-":
         expression = sys.stdin.read()
@@ -25,7 +29,7 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
     text = given
     snippet = Snippet(text, path)
     snippet.problems.print()
-    while isinstance(result := _convert_next(snippet, form), str):
+    while isinstance(result := _convert_next(snippet, form, unsafe=unsafe), str):
         text = result
         snippet = Snippet(text, path)
     if text == given:
@@ -39,34 +43,48 @@ def convert_command(*, expression: str, form: str, path: str) -> int:
     return 0
 
 
-def _convert_next(snippet: Snippet, form: str) -> str | list[str]:
+def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[str]:
     """Converts the next splat or `for`, and returns the new text of the whole expression.
 
     If nothing more can be converted, returns a list with a message for each refused conversion.
     """
     refusals = []
     for context in snippet.contexts:
-        result = _CONVERSIONS[form](context)
-        if isinstance(result, Refusal):
-            if result.repair:
-                click.echo(f"Repaired `{context.one_line_of()}`. {result.reason}.", err=True)
-                return snippet.edited(result.repair.edits)
-            refusals.append(f"Can't convert `{context.one_line_of()}`. {result.reason}.")
-        elif result:
-            return snippet.edited(result.edits)
+        forms = _forms(context, form)
+        if not forms:
+            continue
+        likely, *others = forms
+        code = f"`{context.one_line_of()}`"
+        match likely, rewrite(context, likely):
+            case _, Refusal(reason=reason, repair=Fix() as repair):
+                click.echo(f"Repaired {code}. {reason}.", err=True)
+                return snippet.edited(repair.edits)
+            case _, Refusal(reason=reason):
+                refusals.append(f"Can't convert {code}. {reason}.")
+            case Conversion(doubt=str(doubt)), _ if not unsafe:
+                refusals.append(f"Can't convert {code}. {doubt}. Use `--unsafe` to convert it anyway.")
+            case Conversion() as conversion, Fix() as fix:
+                if caveat := conversion.caveat(f"`{fix.replacement}`"):
+                    click.echo(f"{caveat}.", err=True)
+                for other in others:
+                    if isinstance(other, Conversion):
+                        click.echo(f"Use `{one_line(other.code)}` {other.condition}.", err=True)
+                return snippet.edited(fix.edits)
     return refusals
+
+
+def _forms(context: NodeContext, form: str) -> Sequence[Conversion | Refusal]:
+    """Returns the ways to write a node in `form`, the likeliest first."""
+    if not splats(context):
+        return other_forms(context) if form == "splat" else []
+    if form == "for":
+        return other_forms(context)
+    respelled = full_form(context) if form == "splat" else legacy_form(Conversion(context.text))
+    return [respelled] if respelled else []
 
 
 def _why_no_splat(snippet: Snippet) -> Iterator[str]:
     """Yields why each `for` can't become a splat. Only call this if no `for` was converted or refused."""
     for context in snippet.contexts:
-        match context.node:
-            case For(braces=True):
-                reason = "A splat can't build a map"
-            case For(condition=condition) if condition:
-                reason = "A splat can't filter"
-            case For():
-                reason = "A splat can only read attributes and indexes of a list's elements"
-            case _:
-                continue
-        yield f"Can't convert `{context.one_line_of()}`. {reason}."
+        if isinstance(context.node, For):
+            yield f"Can't convert `{context.one_line_of()}`. {why_no_splat(context.node).reason}."

@@ -13,11 +13,13 @@ import click
 from splat_ls.cli.expression import Snippet
 from splat_ls.cli.linter import CODES
 from splat_ls.cli.report import shown_path
+from splat_ls.conversions.conversion import Conversion
+from splat_ls.conversions.conversions import other_forms
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import as_clause
 from splat_ls.fixes.replace import replace_node
-from splat_ls.ide.explain.explanation import Explanation, explain
-from splat_ls.ide.explain.mistake import failures_in
+from splat_ls.ide.explain.explanation import Explanation
+from splat_ls.ide.explain.mistake import failures_in, find_mistake
 from splat_ls.ide.explain.names import explain_expression
 from splat_ls.ide.explain.plans import Planned, Plans, first_environment
 from splat_ls.ide.explain.shape import planned_values, telling_value, type_of, written_type
@@ -103,20 +105,23 @@ def _meaning(snippet: Snippet, explanation: Explanation) -> Iterator[str]:
         return
     if explanation.sentence:
         yield explanation.sentence
-    if code := explanation.equivalent or _with_inner_equivalent(snippet):
-        yield from _labeled("Same as:", [one_line(code)])
+    if explanation.equivalent:
+        yield from _labeled("Same as:", [one_line(explanation.equivalent)])
+    else:
+        yield from _with_inner_equivalent(snippet)
 
 
-def _with_inner_equivalent(snippet: Snippet) -> str | None:
-    """Returns the expression with its first convertible part rewritten: a splat as a `for`, or a `for` as a splat."""
+def _with_inner_equivalent(snippet: Snippet) -> Iterator[str]:
+    """Yields the expression with its first convertible part rewritten: a splat as a `for`, or a `for` as a splat."""
     for context in snippet.contexts:
-        if splats(context) or isinstance(context.node, For):
-            inner = explain(context)
-            if inner.is_mistake:
-                return None
-            if inner.equivalent and (fix := replace_node(context, one_line(inner.equivalent))):
-                return snippet.edited(fix.edits)
-    return None
+        if (splats(context) or isinstance(context.node, For)) and find_mistake(context):
+            return
+        match other_forms(context):
+            case [Conversion() as form, *_] if fix := replace_node(context, one_line(form.code)):
+                if caveat := form.caveat("The code below"):
+                    yield caveat
+                yield from _labeled("Same as:", [one_line(snippet.edited(fix.edits))])
+                return
 
 
 def _result(plans: Plans, findings: Sequence[Finding], *, has_var_file: bool) -> Iterator[str]:

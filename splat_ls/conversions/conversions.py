@@ -1,108 +1,173 @@
 """Converts between splats and `for` expressions without changing the value of the code around them.
 
+`other_forms` alone decides what a splat or `for` becomes, and on which conditions. Hovers, code actions, `explain` and
+`convert` only display its result, so they can't disagree.
+
 A splat of a list or set is a list, but a `for` is always a tuple. Some operations, such as `==`, notice the difference.
 We call them observers, and `type_change.py` finds them. If there's an observer, the conversion keeps the old type with
-`tolist([for …])` or `flatten(x[*].a)`, or is refused.
-
-A source of unknown type is assumed to be a collection, and the fix's remark says so.
+`tolist([for …])` or `flatten(x[*].a)`, or names the observer in its label.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
+from splat_ls.conversions.conversion import Assumption, Conversion, Refusal
 from splat_ls.conversions.type_change import TypeChange, find_observer
 from splat_ls.evaluate.evaluate import apply_steps
-from splat_ls.fixes.fix import Fix
+from splat_ls.failures.phrases import short_code
 from splat_ls.fixes.replace import replace_node
-from splat_ls.semantic.context import NodeContext
+from splat_ls.intent.idioms import is_idiom
+from splat_ls.semantic.context import AttributeContext, NodeContext
 from splat_ls.semantic.splats import Splat, splats
-from splat_ls.splat.from_for import from_for, is_over_one_value
+from splat_ls.splat.from_for import COUNTERS, from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.render import keeps_comments
 from splat_ls.splat.site import Role, SplatSite, splat_sites
 from splat_ls.splat.to_for import map_in_values, to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
-from splat_ls.syntax.nodes import Call, Expression, For, IndexStep, Node, Traversal, Tuple, unwrap
+from splat_ls.syntax.nodes import Call, Expression, For, IndexStep, Node, Parentheses, Traversal, Tuple, unwrap
 from splat_ls.syntax.parser import parse_expression
-from splat_ls.text.record import Record
+from splat_ls.text.record import replace
+from splat_ls.text.span import TextEdit
 from splat_ls.value.scope import Scope
 from splat_ls.value.type import SCALARS, Kind
 from splat_ls.value.value import Nullness, Value
 
-
-class Refusal(Record):
-    """The reason why an expression isn't converted."""
-
-    reason: str
-    repair: Fix | None = None
-    """If the expression is a mistake, the fix that writes what the author probably meant."""
-    is_only_comment: bool = False
-    """Whether the conversion would surely keep the value, and is only refused because a comment would be lost."""
+_MIXED_TYPES: Final = "A splat would fail if the types of the results differ or an attribute is missing"
+_ONE_TYPE: Final = Assumption("each result", "of the same type", is_nested=True)
 
 
-def convert_to_for(context: NodeContext, naming: Naming = Naming.LETTERS) -> Fix | Refusal | None:
-    """Converts the splats of a traversal to `for` expressions. Returns None for other nodes."""
-    found = splats(context)
-    if not found:
-        return None
-    keeps_values = _needless_values(found[0]) is None
-    loop = to_for(found[0].site.traversal, context.source_text, context.scope, naming, keeps_values=keeps_values)
-    for splat in found:
-        if splat.role is Role.SINGLE:
-            continue
-        if splat.source_value.is_map:
-            return _refuse_map(splat, loop)
-        if _may_wrap_one_value(splat):
-            return Refusal(f"`{splat.source_text}` may not be a list, and only a splat makes it one")
-    if context.enclosing_try and _only_splat_fails(context, context.node):
-        return Refusal("The splat can fail where a `for` doesn't, which matters in `try` and `can`")
+def other_forms(context: NodeContext, naming: Naming = Naming.LETTERS) -> list[Conversion | Refusal]:
+    """Returns the `for` of a splat, or the splat of a `for`. The list is empty if the node has no other form.
 
-    is_assumed = any(splat.role is Role.UNKNOWN and not splat.source_value.is_null for splat in found)
-    remark = "if it's a list" if is_assumed else ""
-    observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
-    if observer is None:
-        return rewrite(context, loop, remark=remark)
-    if same_type := _outer_for(found[0], naming):
-        return rewrite(context, same_type, remark=remark)
-    return _type_shows(observer)
-
-
-def convert_to_splat(context: NodeContext) -> Fix | Refusal | None:
-    """Converts a `for` or a legacy splat to a full splat.
-
-    Returns None if the code can't be written as a full splat, and a `Refusal` if it can but the value could change.
+    A source of unknown type can give two forms, and the likelier one comes first.
     """
     node = context.node
+    forms: list[Conversion | Refusal | None] = []
     if isinstance(node, For):
-        return _loop_to_splat(context, node)
-    if isinstance(node, Traversal) and any(splat.site.is_legacy for splat in splats(context)):
-        # In `try`, `x.*.a[0]` falls back if any element lacks `a`, so it isn't `x[0].a`.
-        converted = to_full(node, context.source_text, context.scope, in_try=context.enclosing_try is not None)
-        if converted.text:
-            return rewrite(context, converted.text)
+        forms += [_loop_to_splat(context, node, is_map=is_map) for is_map in _map_guesses(context, node)]
+    elif found := splats(context):
+        forms += [_splats_to_loop(found, wrapping, naming) for wrapping in _wrapping_guesses(found)]
+    return [_unless_changed(context, form) for form in forms if form]
+
+
+def full_form(context: NodeContext) -> Conversion | None:
+    """Converts a legacy splat to a full splat. Returns None if there's no equivalent full splat."""
+    node = context.node
+    if not isinstance(node, Traversal) or not any(splat.site.is_legacy for splat in splats(context)):
+        return None
+    # In `try`, `x.*.a[0]` falls back if any element lacks `a`, so it isn't `x[0].a`.
+    converted = to_full(node, context.source_text, context.scope, in_try=context.enclosing_try is not None)
+    return Conversion(converted.text) if converted.text else None
+
+
+def legacy_form(full: Conversion) -> Conversion | None:
+    """Writes the full splat in `full.code` as a legacy splat. Returns None if there's no equivalent legacy splat."""
+    text = f"({full.code})"  # The parentheses allow line breaks.
+    match parse_expression(text):
+        case Parentheses(inner=(Traversal() as splat) | Call(name="flatten", arguments=(Traversal() as splat,))):
+            if legacy := to_legacy(splat, text):
+                return replace(full, code=text[1 : splat.start] + legacy + text[splat.end : -1])
     return None
 
 
-def convert_to_legacy(context: NodeContext) -> Fix | Refusal | None:
-    """Converts a full splat to a legacy splat. Returns None if there's no equivalent legacy splat."""
-    if not isinstance(context.node, Traversal):
-        return None
-    new = to_legacy(context.node, context.source_text)
-    return rewrite(context, new) if new else None
+def why_no_splat(loop: For) -> Refusal:
+    """Returns the reason for a `for` that has no `other_forms`."""
+    if loop.braces:
+        return Refusal("A splat can't build a map")
+    if loop.condition:
+        return Refusal("A splat can't filter")
+    return Refusal("A splat can only read attributes and indexes of a list's elements")
 
 
-def rewrite(context: NodeContext, new: str, remark: str = "") -> Fix | Refusal:
-    """Replaces a node by an expression with the same value."""
-    if not keeps_comments(context.text, new):
-        return Refusal("A comment would be lost", is_only_comment=not remark)
-    return replace_node(context, new, remark=remark) or Refusal("The result wouldn't parse")
+def _map_guesses(context: NodeContext, loop: For) -> list[bool]:
+    """Returns whether a loop's source is a map. For an unknown type, returns both answers, the likelier one first."""
+    source = context.value(loop.source)
+    if source.is_collection:
+        return [source.is_map]
+    written = _written_value(context, loop.source)
+    # Without a value, `for k, v in x` suggests a map, and `for i, v in x` a list.
+    has_keys = loop.key_name is not None and loop.key_name not in COUNTERS
+    is_map = written.is_map if written.is_collection else has_keys
+    return [is_map, not is_map]
 
 
-def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
-    """Converts `[for o in x : o.a]` to `x[*].a`, unless the code around it could tell them apart."""
-    new = from_for(loop, context.source_text, context.scope)
+def _wrapping_guesses(found: Sequence[Splat]) -> list[set[int]]:
+    """Returns the possible sets of splats that wrap their source in a list, the likelier set first.
+
+    A splat is identified by its `SplatSite.marker`. One with `Role.SINGLE` needs no guess, and isn't listed.
+    """
+    first = found[0]
+    if first.role is Role.MAP and not first.site.each_steps and not first.site.rest:
+        return [{first.site.marker}]
+    wrapping = {splat.site.marker for splat in found if _may_wrap(splat)}
+    if not wrapping:
+        return [wrapping]
+    written = _written_value(first.context, first.site.source)
+    # A bare splat of a variable usually makes it optional. One of a module's output, `module.net.ids[*]`, is a habit.
+    seems_optional = first.source_value.is_from_variable or is_idiom(first) or _is_from_one(first)
+    if written.is_null or (seems_optional and not written.is_sequence):
+        return [wrapping, set()]
+    return [set(), wrapping]
+
+
+def _written_value(context: NodeContext, source: Expression) -> Value:
+    """Returns the value of `source` with the defaults and the tfvars of the first environment."""
+    environment = next(iter(context.module.environments.values()))
+    return replace(context, attribute=AttributeContext(environment, context.placed)).in_plan.value(source)
+
+
+def _splats_to_loop(found: Sequence[Splat], wrapping: set[int], naming: Naming) -> Conversion | Refusal:
+    """Converts `x[*].a` to `[for o in x : o.a]`, or to a null check if the splat is in `wrapping`."""
+    first = found[0]
+    context = first.context
+    keeps_values = _needless_values(first) is None
+    loop = to_for(first.site.traversal, context.source_text, context.scope, naming, wrapping, keeps_values=keeps_values)
+    form = Conversion(loop)
+    for splat in found:
+        if splat.role is Role.SINGLE or (splat.source_value.is_null and not splat.source_value.is_map):
+            continue  # `to_for` writes a null check, or `[]` for a source that's always null.
+        if not splat.source_value.is_map:
+            form = _with_assumption_about(splat, form, wraps=splat.site.marker in wrapping)
+        elif splat.site.marker in wrapping:
+            form = replace(form, doubt=_refuse_map(splat, loop).reason)
+        else:
+            return _refuse_map(splat, loop)
+    if context.enclosing_try and _may_mix_types(context, context.node):
+        doubt = "The splat can fail where a `for` doesn't, which matters in `try` and `can`"
+        form = _assuming(form, _ONE_TYPE, doubt=doubt)
+
+    observer = _observer(context, changed_levels=[not _stays_tuple(splat) for splat in found])
+    if observer is None:
+        return form
+    return _outer_for(first, form, naming, wraps=first.site.marker in wrapping) or _observed_by(form, observer)
+
+
+def _with_assumption_about(splat: Splat, form: Conversion, *, wraps: bool) -> Conversion:
+    """Adds what `form` assumes about the source of `splat`, which isn't known to be a map or a single value."""
+    source = splat.source_value
+    is_nested = splat.site.outer is not None
+    name = "each inner value" if is_nested else _source_name(splat.source_text)
+    doubt = None
+    if (
+        _may_wrap(splat)
+        or _is_from_one(splat)
+        or _may_be_untyped_null(source)
+        or _try_tells_apart(splat.context, source)
+    ):
+        doubt = f"`{splat.source_text}` may not be a list, and only a splat makes it one"
+    if splat.role is Role.UNKNOWN:
+        state = "not a list" if wraps else "a list"
+        return _assuming(form, Assumption(name, state, is_nested), doubt=doubt)
+    return _assuming(form, Assumption(name, "not null", is_nested), doubt=doubt) if doubt else form
+
+
+def _loop_to_splat(context: NodeContext, loop: For, *, is_map: bool) -> Conversion | Refusal | None:
+    """Converts `[for o in x : o.a]` to `x[*].a`, or to `values(x)[*].a` if `is_map` is true."""
+    new = from_for(loop, context.source_text, context.scope, is_map=is_map)
     if new is None:
         return None
     if is_over_one_value(loop, context.scope):
@@ -110,25 +175,68 @@ def _loop_to_splat(context: NodeContext, loop: For) -> Fix | Refusal | None:
         # removing the failure would change the result.
         repair = None if context.enclosing_try else replace_node(context, new)
         return Refusal(f"`{context.one_line_of(loop.source)}` is a single object, not a list", repair=repair)
-    sources = [source.value() for source in loop_sources(context)]
-    if any(_try_tells_apart(context, source) for source in sources):
-        return Refusal("The source may not be a list, and only a splat makes it one")
     splat = parse_expression(f"({new})")  # The parentheses allow line breaks.
-    if splat and _only_splat_fails(context, unwrap(splat)):
-        return Refusal("A splat would fail if the types of the results differ or an attribute is missing")
+    if splat and context.value(splat).error and not context.value().error:
+        return Refusal(_MIXED_TYPES)
+
+    form = Conversion(new)
+    sources = list(_loop_sources(context))
+    for source in sources:
+        is_nested = source.node is not loop.source
+        doubt = None
+        if _try_tells_apart(context, source.value()):
+            doubt = "The source may not be a list, and only a splat makes it one"
+        if not source.value().is_collection:
+            state = "a map" if is_map and not is_nested else "a list"
+            form = _assuming(form, Assumption(_source_name(source.text), state, is_nested), doubt=doubt)
+        elif doubt:
+            form = _assuming(form, Assumption(_source_name(source.text), "not null", is_nested), doubt=doubt)
+    if splat and _may_mix_types(context, unwrap(splat)):
+        form = _assuming(form, _ONE_TYPE, doubt=_MIXED_TYPES)
 
     # Each loop's result changes from a tuple to a list, unless its source is a tuple or an object.
     # `tuple[*]` and `values(object)[*]` are tuples, too.
-    changed_levels = [source.type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
+    changed_levels = [source.value().type.kind not in (Kind.TUPLE, Kind.OBJECT) for source in sources]
     if observer := _observer(context, changed_levels):
         # Keep the type with `flatten`, which returns a tuple. It merges nested lists, so to be safe, require scalars.
         # For example, `[for o in x : o.name] == []` becomes `flatten(x[*].name) == []`.
         if context.value().each.type.kind in SCALARS:
-            return rewrite(context, f"flatten({new})", remark="stays a tuple")
-        return _type_shows(observer)
-    if all(source.is_collection for source in sources):
-        return rewrite(context, new)
-    return rewrite(context, new, remark="if it's a map" if new.startswith("values(") else "if it's a list")
+            return replace(form, code=f"flatten({new})", remark="stays a tuple")
+        return _observed_by(form, observer)
+    return form
+
+
+def _source_name(code: str) -> str:
+    return short_code(code) or "the source"
+
+
+def _assuming(form: Conversion, assumption: Assumption, doubt: str | None) -> Conversion:
+    assumptions = tuple(dict.fromkeys((*form.assumptions, assumption)))
+    return replace(form, assumptions=assumptions, doubt=form.doubt or doubt)
+
+
+def _observed_by(form: Conversion, observer: str) -> Conversion:
+    doubt = f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}"
+    return replace(form, observer=observer, doubt=form.doubt or doubt)
+
+
+def _unless_changed(context: NodeContext, form: Conversion | Refusal) -> Conversion | Refusal:
+    """Refuses a doubtful conversion if it's known to change the value of the code around it, or to make that fail."""
+    if isinstance(form, Refusal) or not form.doubt:
+        return form
+    old = context.attribute.root.value()
+    new = context.attribute.edited([TextEdit(context.span(), f"({form.code})")]).root.value()
+    is_changed = old.is_wholly_known and new.is_wholly_known and _plain_data(old) != _plain_data(new)
+    if is_changed or (new.error and not old.error):
+        return Refusal(f"It would change the result of {form.observer or 'the expression'}")
+    return form
+
+
+def _plain_data(value: Value) -> object:
+    """Returns a value's data in a form that's equal for a list and a tuple with the same elements."""
+    if value.is_collection and not value.is_null:
+        return value.names, [_plain_data(member) for member in value.members]
+    return value.data
 
 
 def _refuse_map(splat: Splat, loop: str) -> Refusal:
@@ -139,19 +247,21 @@ def _refuse_map(splat: Splat, loop: str) -> Refusal:
     return Refusal(reason, repair=replace_node(splat.context, loop))
 
 
-def _may_wrap_one_value(splat: Splat) -> bool:
-    """Returns whether a splat may be there to turn one value, or null, into a list."""
+def _may_wrap(splat: Splat) -> bool:
+    """Returns whether a splat of unknown type may be there to turn one value, or null, into a list.
+
+    A bare splat, like `var.untyped[*]`, has little other purpose.
+    """
     source = splat.source_value
-    if source.is_null:
-        return False  # A source that's always null is no obstacle, because `to_for` writes `null[*]` as `[]`.
-    # A bare splat of an untyped value, like `var.untyped[*]`, only serves to wrap the value in a list.
-    if splat.role is Role.UNKNOWN and not splat.site.each_steps:
-        return True
-    match unwrap(splat.site.source):
-        case Call(name="one"):
-            # `one(x)` is a single value, or null if `x` is empty. The splat in `one(x)[*]` handles both.
-            return True
-    return _may_be_untyped_null(source) or _try_tells_apart(splat.context, source)
+    if splat.role is not Role.UNKNOWN or source.is_null or source.is_map:
+        return False
+    return not splat.site.each_steps or _is_from_one(splat)
+
+
+def _is_from_one(splat: Splat) -> bool:
+    """Returns whether the source is `one(x)`, which is a single element of `x`, or null if `x` is empty."""
+    source = unwrap(splat.site.source)
+    return isinstance(source, Call) and source.name == "one"
 
 
 def _needless_values(splat: Splat) -> Expression | None:
@@ -165,41 +275,42 @@ def _needless_values(splat: Splat) -> Expression | None:
     return None if may_be_list and context.enclosing_try else map_
 
 
-def _outer_for(splat: Splat, naming: Naming) -> str | None:
+def _outer_for(splat: Splat, form: Conversion, naming: Naming, *, wraps: bool) -> Conversion | None:
     """Writes only the first splat of a traversal as a `for`, in a form that keeps the splat's type.
 
     For example, `x[*].nics[*].ip` becomes `tolist([for o in x : o.nics[*].ip])` if `x` is a list.
-    Returns None if other code could still notice a difference.
+    The result has the conditions of `form`. It's None if no code keeps the type.
     """
     context = splat.context
     source = splat.source_value
     name = splat_variables(splat.site.traversal, context.scope.bound, naming)[0]
     body = name + splat.each_code
     rest = splat.steps_code(splat.site.each_end)
-    if splat.role is Role.SINGLE:
-        return f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}"
+    if wraps or splat.role is Role.SINGLE:
+        return replace(form, code=f"[for {name} in [{splat.source_code}] : {body} if {name} != null]{rest}")
 
     map_ = _needless_values(splat)
     collection = context.placed.text_of(map_) if map_ else splat.source_code
     loop = f"[for {name} in {collection} : {body}]"
     if _stays_tuple(splat):
-        return loop + rest
+        return replace(form, code=loop + rest)
     # No `tolist` is needed if an index follows, as in `x.*.a[0]`, because only one element is used.
     # A following `[*]` does need it, because the splat of a tuple is a tuple too.
     if source.is_sequence and rest and not rest.lstrip().startswith("[*]"):
-        return loop + rest
+        return replace(form, code=loop + rest)
     if source.type.kind not in (Kind.LIST, Kind.SET):
         return None
     # Give up in a test's `run` block. `tofu test` doesn't convert variables in assertions, so a variable that's
     # declared as a list may be a tuple.
     if context.placed.blocks[0].type == "run":
         return None
-    # Give up if the source may be empty and other code depends on the element type, which `tolist([])` lacks.
+    form = replace(form, code=f"tolist({loop}){rest}")
+    # Add a label if the source may be empty and other code depends on the element type, which `tolist([])` lacks.
     # For example, `x[*].name == var.names` is true for two empty lists of strings. With `tolist([for …])` on the left,
     # it's false, because `==` also compares the element types.
-    if not source.length and find_observer(context, TypeChange(only_if_empty=True)):
-        return None
-    return f"tolist({loop}){rest}"
+    if not source.length and (observer := find_observer(context, TypeChange(only_if_empty=True))):
+        return _observed_by(form, observer)
+    return form
 
 
 def _stays_tuple(splat: Splat) -> bool:
@@ -222,11 +333,7 @@ def _observer(context: NodeContext, changed_levels: Sequence[bool]) -> str | Non
     return find_observer(context, TypeChange(depth=max(depths)))
 
 
-def _type_shows(observer: str) -> Refusal:
-    return Refusal(f"A splat of a list is a list and a `for` is a tuple, which may matter to {observer}")
-
-
-def loop_sources(context: NodeContext) -> Iterator[NodeContext]:
+def _loop_sources(context: NodeContext) -> Iterator[NodeContext]:
     """Yields the sources of directly nested loops: `x` and `o.nics` for `[for o in x : [for p in o.nics : p]]`."""
     while isinstance(loop := context.node, For):
         yield context.inside(loop.source)
@@ -248,19 +355,14 @@ def _try_tells_apart(context: NodeContext, source: Value) -> bool:
         case Call(arguments=(first, Tuple(items=()))) if first is context.outer.node:
             # A fallback of `[]` hides the difference for null: `try(x[*].a, [])` and `try([for …], [])` both give `[]`.
             # A single value would still differ, but both conversions handle a known one before they get here.
-            # A source of unknown type is assumed to be a collection, and the fix's remark says so.
+            # A source of unknown type is assumed to be a collection, and the label says so.
             return False
     return not source.is_collection or _may_be_untyped_null(source)
 
 
-def _only_splat_fails(context: NodeContext, splat: Node) -> bool:
-    """Returns whether `splat` may fail where the equivalent `for` works.
-
-    `context` is the original code: the splat when converting to a `for`, and the `for` when converting to a splat.
-    """
-    if isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat)):
-        return True
-    return bool(context.value(splat).error) and not context.value().error
+def _may_mix_types(context: NodeContext, splat: Node) -> bool:
+    """Returns whether `splat` may fail because its results differ in type, which the equivalent `for` allows."""
+    return isinstance(splat, Traversal) and any(_may_vary_in_type(site, context.scope) for site in splat_sites(splat))
 
 
 def _may_vary_in_type(site: SplatSite, scope: Scope) -> bool:

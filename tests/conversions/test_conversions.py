@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.conversions.support import rewrites
+from tests.conversions.support import after, menu, rewrites
 from tests.support.hosts import FILES
 
 LOCAL = "locals {\n  x = %s\n}\n"
@@ -155,7 +155,7 @@ def test_converted(expression: str, expected: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("expression", "reason"),
+    ("expression", "label"),
     [
         (f'{LOOP} == ["a"]', "`==`"),
         (f'contains([["a"]], {LOOP})', "`contains`"),
@@ -166,30 +166,65 @@ def test_converted(expression: str, expected: str) -> None:
         (f"[{LOOP}, local.x]", "other code"),
         ("var.list[$0*].name == var.one.ips", "`==`"),
         ("toset(var.list[$0*].name) == var.one.zones", "`==`"),
-        (f'lookup(tomap({{ a = var.one.ips }}), "b", {LOOP})', "`lookup`"),
         ("one([f$0or h in var.list : h.nics])", "`one`"),
-        ('[f$0or h in var.list : h.nics[*]["ip"]]', "A splat would fail"),
-        ("concat(var.map[$0*], [])", "is a map"),
-        ("one(toset(var.list[*].port[*]))[$0*]", "may not be a list"),
-        ("var.any[$0*]", "may not be a list"),
-        ("try(try(var.any[$0*].name)[0], [])", "may not be a list"),
-        ("try(length(var.any[$0*].name), [])", "may not be a list"),
-        ("tolist([var.list[$0*].ips]) == var.any", "`==`"),
+        ('[f$0or h in var.list : h.nics[*]["ip"]]', "of the same type"),
+        ("one(toset(var.list[*].port[*]))[$0*]", "if it's not null"),
+        ("var.any[$0*]", "if it's not a list"),
+        ("try(try(var.any[$0*].name)[0], [])", "if it's a list"),
+        ("try(length(var.any[$0*].name), [])", "if it's a list"),
+        ("tolist([var.list[$0*].ips]) == var.any", "`tolist`"),
         ("concat(var.list[$0*].port, var.list[*].up)", "`concat`"),
-        ("can([f$0or h in var.any : h.name])", "may not be a list"),
-        ("[f$0or h in var.list : h.disk[*].size]", "A splat would fail"),
-        ("[f$0or h in var.list : h.name # why\n]", "A comment"),
-        ("try(var.list[$0*].disk[*].size, [])", "`try` and `can`"),
-        ("[f$0or h in var.list : h.name[*]]", "A splat would fail"),
-        ("[f$0or h in var.list : h.tags[*]]", "A splat would fail"),
-        ("[var.list, null][var.any][$0*].name", "may not be a list"),
-        ('try([f$0or h in [var.list, null][var.any] : h.name], ["none"])', "may not be a list"),
-        ('try(var.any[$0*].name, ["none"])', "may not be a list"),
+        ("can([f$0or h in var.any : h.name])", "if it's a list"),
+        ("[f$0or h in var.list : h.disk[*].size]", "of the same type"),
+        ("try(var.list[$0*].disk[*].size, [])", "of the same type"),
+        ("[f$0or h in var.list : h.name[*]]", "of the same type"),
+        ("[f$0or h in var.list : h.tags[*]]", "of the same type"),
+        ("[var.list, null][var.any][$0*].name", "if it's not null"),
+        ('try([f$0or h in [var.list, null][var.any] : h.name], ["none"])', "if it's not null"),
+        ('try(var.any[$0*].name, ["none"])', "if it's a list"),
         ("var.any.$0*.nics[0] == []", "`==`"),
         ("var.any[$0*].name == []", "`==`"),
         ("var.on ? var.one.zones : [f$0or h in var.list : h.ips]", "the conditional"),
         ("concat(var.list[$0*].name, var.list[*].port)", "`concat`"),
         ("var.on ? [f$0or h in var.any : h.name] : [for h in var.any : h.id]", "the conditional"),
+    ],
+)
+def test_labelled(expression: str, label: str) -> None:
+    first = menu(LOCAL % expression, FILES)[0]
+    assert not first.disabled
+    assert label in first.title.partition("(")[2]
+
+
+def test_a_labelled_form_keeps_the_type_as_far_as_it_can():
+    text = LOCAL % "distinct(var.list[*].name) == var.list[$0*].name"
+    first = menu(text, FILES)[0]
+    assert first.title == "Convert to a `for` expression (may change the result of `==`)"
+    assert after(text, first) == LOCAL % "distinct(var.list[*].name) == tolist([for o in var.list : o.name])"
+
+
+@pytest.mark.parametrize(
+    ("default", "loop", "splats"),
+    [
+        ("null", "[f$0or job in var.jobs : job.id]", ["var.jobs[*].id", "values(var.jobs)[*].id"]),
+        ("null", "[f$0or key, job in var.jobs : job.id]", ["values(var.jobs)[*].id", "var.jobs[*].id"]),
+        ("{}", "[f$0or job in var.jobs : job.id]", ["values(var.jobs)[*].id", "var.jobs[*].id"]),
+        ("[{ id = 1 }]", "[f$0or key, job in var.jobs : job.id]", ["var.jobs[*].id", "values(var.jobs)[*].id"]),
+    ],
+)
+def test_an_unknown_source_gets_both_splats_in_the_order_of_its_default(default, loop, splats):
+    found = menu(LOCAL % loop, {"main.tf": f'variable "jobs" {{ default = {default} }}'})[:2]
+    assert [after(LOCAL % loop, action) for action in found] == [LOCAL % splat for splat in splats]
+    for action, splat in zip(found, splats, strict=True):
+        assert action.title == f"Convert to a splat (if it's a {'map' if 'values' in splat else 'list'})"
+
+
+@pytest.mark.parametrize(
+    ("expression", "reason"),
+    [
+        ("[f$0or h in var.list : h.name # why\n]", "A comment"),
+        (f'lookup(tomap({{ a = var.one.ips }}), "b", {LOOP})', "`lookup`"),
+        ("[f$0or h in var.list : h.name if h.up]", "can't filter"),
+        ("[f$0or h in tolist([{ a = [1] }]) : h.a] == [[1]]", "would change the result of `==`"),
     ],
 )
 def test_refused(expression: str, reason: str) -> None:
@@ -213,14 +248,13 @@ def test_refused(expression: str, reason: str) -> None:
 def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
     child = 'variable "typed" { type = list(string) }\nvariable "untyped" {}\nlocals { a = var.typed == var.untyped }\n'
     converted, _ = rewrites(block % "[f$0or h in var.list : h.name]", {**FILES, "m/main.tf": child})
-    assert converted == [block % ("flatten(var.list[*].name)" if needs_tuple else "var.list[*].name")]
+    assert converted[0] == block % ("flatten(var.list[*].name)" if needs_tuple else "var.list[*].name")
 
 
 @pytest.mark.parametrize(("repetition", "key"), [("count = 1", "0"), ("for_each = { a = 1 }", '"a"')])
 def test_readers_of_an_instance(repetition, key):
     block = f'resource "terraform_data" "a" {{\n  {repetition}\n  input = {LOOP}\n}}\n'
-    (reason,) = rewrites(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[1]
-    assert "`==`" in reason
+    assert "`==`" in menu(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[0].title
 
 
 def test_reader_of_an_element_of_the_input():
@@ -231,13 +265,12 @@ def test_reader_of_an_element_of_the_input():
 
 def test_locals_that_read_each_other():
     converted, _ = rewrites(LOCAL % f"try({LOOP}, local.y)\n  y = local.x", FILES)
-    assert converted == [LOCAL % "try(var.list[*].tags, local.y)\n  y = local.x"]
+    assert converted[0] == LOCAL % "try(var.list[*].tags, local.y)\n  y = local.x"
 
 
 def test_a_declared_list_may_be_a_tuple_in_an_assertion():
     run = 'run "a" {\n  assert { condition = var.list[$0*].name == ["a"] }\n}\n'
-    (reason,) = rewrites(run, FILES)[1]
-    assert "`==`" in reason
+    assert "`==`" in menu(run, FILES)[0].title
 
 
 def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
@@ -245,7 +278,7 @@ def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
 
 
 @pytest.mark.parametrize(
-    ("before", "after"),
+    ("old", "new"),
     [
         ("a = [\n    f$0or o in f(\n      x,\n    ) : o.a\n  ]", "a = f(\n    x,\n  )[*].a"),
         ("a = [\n    f$0or o in x : o.a\n  ]\n  long = 1", "a    = x[*].a\n  long = 1"),
@@ -253,5 +286,5 @@ def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
         ("a = x[$0*].a\n     unformatted = 1", "a = [for o in x : o.a]\n     unformatted = 1"),
     ],
 )
-def test_formatting(before: str, after: str) -> None:
-    assert rewrites(f"locals {{\n  {before}\n}}\n", {})[0][0] == f"locals {{\n  {after}\n}}\n"
+def test_formatting(old: str, new: str) -> None:
+    assert rewrites(f"locals {{\n  {old}\n}}\n", {})[0][0] == f"locals {{\n  {new}\n}}\n"

@@ -49,8 +49,6 @@ def titles(marked):
         ("[$0for subnet in aws_subnet.keyed : subnet.id]", "Convert to a splat"),
         ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
         ('try($0join("", terraform_data.switch[*].id), "none")', 'Convert to `try(terraform_data.switch[0].id, "")`'),
-        ("[$0for o in var.untyped : o.size]", "Convert to a splat (if it's a list)"),
-        ("[$0for key, o in var.untyped : o.size]", "Convert to a splat (if it's a map)"),
         ("var.untyped[$0*].size", "Convert to a `for` expression (if it's a list)"),
         ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),

@@ -48,7 +48,7 @@ def test_replacing_all_legacy_splats(menu, values, is_offered):
         ("var.hosts[$0*].name", ["Convert to a `for` expression"]),
         ("var.site[$0*]", ["Convert to a null check"]),
         ("var.site[$0*].name", ["Convert to a null check"]),
-        ("try(var.site.name, null)[$0*]", []),
+        ("try(var.site.name, null)[$0*]", ["Convert to a null check"]),
     ],
 )
 def test_a_conversion_says_what_it_writes(menu, value, titles):
@@ -150,4 +150,4 @@ def test_a_repair_comes_before_a_new_spelling(tmp_path):
     assert found[0]["title"] == 'Use `join(", ", var.hosts[*].name)`'
     (respelling,) = [action for action in found if action["title"] == "Use `var.hosts[*].name`"]
     assert not respelling.get("isPreferred")
-    assert "Legacy splat syntax" in [diagnostic["message"] for diagnostic in file.diagnostics]
+    assert "Legacy splat syntax" in [diagnostic["message"] for diagnostic in file.findings]

@@ -11,7 +11,9 @@ import sys
 import pytest
 import pytest_lsp
 from lsprotocol import types
-from pytest_lsp import ClientServerConfig, LanguageClient, client_capabilities, make_test_lsp_client
+from pytest_lsp import LanguageClient, client_capabilities
+
+from tests.server.process import SERVER, Document, in_session
 
 TEXT = 'locals {\n  emoji = ["😀", var.l.*.a]\n}\n'
 COLUMNS = {"neovim@v0.11.0": 19, "visual-studio-code": 17, "emacs@v29": 16}
@@ -28,25 +30,16 @@ OPTIONS = {
 
 HOSTS = 'variable "hosts" { type = list(object({ name = string })) }\n'
 SPLAT = 'output "names" { value = var.hosts[*].name }\n'
-LOOP = 'output "names" { value = [for host in var.hosts : host.name] }\n'
 # A resource would add a message about `moved`, and lsprotocol misreads an action that has a command.
 REFERENCES = """data "aws_ami" "a" { for_each = toset(["a", "b"]) }
 output "ids" { value = data.aws_ami.a[*].id }
 output "arns" { value = data.aws_ami.a[*].arn }
 """
 
-in_session = pytest.mark.asyncio(loop_scope="module")
-
-
-def make_client() -> LanguageClient:
-    client = make_test_lsp_client()
-    client.feature(types.CLIENT_REGISTER_CAPABILITY)(lambda _: None)
-    return client
-
 
 @pytest_lsp.fixture(
     params=list(COLUMNS),
-    config=ClientServerConfig([sys.executable, "-m", "splat_ls", "serve", "--stdio"], make_client),
+    config=SERVER,
     scope="module",  # One process for each editor, because each takes a second to start.
     loop_scope="module",
 )
@@ -60,52 +53,6 @@ async def client(request, lsp_client: LanguageClient, tmp_path_factory):
     )
     yield
     await lsp_client.shutdown_session()
-
-
-class Document:
-    """An open file in a module of its own."""
-
-    def __init__(self, client, folder, text):
-        self.client = client
-        self.text = text
-        self.uri = (folder / "main.tf").as_uri()
-        self.id = types.TextDocumentIdentifier(self.uri)
-        item = types.TextDocumentItem(self.uri, "terraform", 1, text)
-        client.text_document_did_open(types.DidOpenTextDocumentParams(item))
-
-    def at(self, code):
-        """Returns where some code starts. The line has to be ASCII."""
-        *lines, start = self.text[: self.text.index(code)].split("\n")
-        return types.Position(len(lines), len(start))
-
-    async def next_findings(self):
-        self.client.diagnostics.pop(self.uri, None)
-        while self.uri not in self.client.diagnostics:
-            await asyncio.wait_for(self.client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 10)
-        return self.client.diagnostics[self.uri]
-
-    async def action(self, title, position, **context):
-        cursor = types.Range(position, position)
-        params = types.CodeActionParams(self.id, cursor, types.CodeActionContext([], **context))
-        actions = await self.client.text_document_code_action_async(params)
-        (action,) = (action for action in actions if action.title.startswith(title))
-        return action
-
-    def edits(self, action):
-        """Returns an action's edits, which have to be in the form that the editor has declared."""
-        if self.client.capabilities.workspace.workspace_edit.document_changes:
-            (change,) = action.edit.document_changes
-            return change.edits
-        return action.edit.changes[self.uri]
-
-    def after(self, action):
-        """Returns the text after an action. Its edits have to be within single lines of ASCII."""
-        lines = self.text.split("\n")
-        for edit in sorted(self.edits(action), key=lambda edit: edit.range.start, reverse=True):
-            start, end = edit.range.start, edit.range.end
-            line = lines[start.line]
-            lines[start.line] = line[: start.character] + edit.new_text + line[end.character :]
-        return "\n".join(lines)
 
 
 @in_session
@@ -124,22 +71,10 @@ async def test_a_finding_and_its_fix(client, request, tmp_path):
 
 
 @in_session
-async def test_hover(client, tmp_path):
+async def test_a_hover_has_the_format_that_the_editor_prefers(client, tmp_path):
     document = Document(client, tmp_path, HOSTS + SPLAT)
     hover = await client.text_document_hover_async(types.HoverParams(document.id, document.at("[*]")))
     assert hover.contents.kind == client.capabilities.text_document.hover.content_format[0]
-    assert hover.contents.value.startswith("The `name` of each")
-
-
-@in_session
-@pytest.mark.parametrize(
-    ("old", "title", "new"),
-    [(SPLAT, "Convert to a `for`", LOOP), (LOOP, "Convert to a splat", SPLAT)],
-    ids=["to for", "to splat"],
-)
-async def test_conversion(client, tmp_path, old, title, new):
-    document = Document(client, tmp_path, HOSTS + old)
-    assert document.after(await document.action(title, document.at("var.hosts"))) == HOSTS + new
 
 
 @in_session

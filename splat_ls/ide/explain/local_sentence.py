@@ -58,6 +58,6 @@ def _contents(context: NodeContext) -> str:
                 return _A_LIST.sub("A set", _contents(inner))
             if has_trait(name, Trait.CONVERTS) and context.value().is_collection:
                 return _A_SET.sub("A list", _contents(inner))
-        case For() | Traversal() if explanation := meaning(context):
-            return explanation.sentence
+        case For() | Traversal():
+            return meaning(context) or ""
     return ""

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.failures.phrases import as_code
-from splat_ls.ide.explain.wording import capitalized, elements, of_path, ordinal, public_length
+from splat_ls.ide.explain.wording import capitalized, elements, of_path, ordinal
 from splat_ls.semantic.references import number_of, whole_block
 from splat_ls.semantic.splats import Splat
 from splat_ls.splat.site import Role
@@ -86,7 +86,7 @@ def _bare(splat: Splat) -> str:
     """Returns the sentence for a splat that reads nothing from the elements."""
     kinds = splat.source_value.type.kinds
     if splat.role is Role.UNKNOWN:
-        return "the list itself, or a list with the value in it if it isn't one"
+        return "a list with the value in it, or an empty list if it's null. A list stays as it is"
     if Kind.SET in kinds:
         return "the elements of the set as a list"
     return _UNCHANGED
@@ -99,7 +99,7 @@ def _of_whole_list(splat: Splat) -> str:
     path = splat.each_code + splat.steps_code(start=site.each_end + 1)
     members = elements(splat.context, site.source)
     if isinstance(step, FullSplatStep | LegacySplatStep):
-        return _read_from(path, members.each) + _if_list(splat)  # `x.*.a[*].b`
+        return _read_from(path, members.each)  # `x.*.a[*].b`
     position = ordinal(number_of(step))
     owner = f"the {position} {members.name}" if position else f"one {members.name}"
     index = as_code(splat.steps_code(start=site.each_end, end=site.each_end + 1))
@@ -116,7 +116,7 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
     # Nested splats give a list of lists, unless an inner splat has a `rest`: steps that apply to its whole list.
     # For example, the `[0]` of `x[*].nics.*.ip[0]` reduces each inner list to one IP.
     if others and not any(other.site.rest for other in others):
-        return _nested(others, path, members.each) + _if_list(splat)
+        return _nested(others, path, members.each)
     position = ordinal(number_of(steps[0]))
     if position and len(steps) == 1 and splat.source_value.each.is_sequence:
         return f"the {position} element of each inner list"  # `grid[*][0]`
@@ -124,7 +124,7 @@ def _of_each(splat: Splat, others: Sequence[Splat]) -> str:
         return f"a list with {of_path(path)} the only {members.name}"
     if members.is_switch:
         return f"a list with {of_path(path)} the {members.name}, or an empty list if there's none"
-    return f"{of_path(path)} {members.each}" + _if_list(splat)
+    return f"{of_path(path)} {members.each}"
 
 
 def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
@@ -160,17 +160,5 @@ def _of_inner_value(inner: Splat, each: str) -> str:
         value = as_code(source) if source else "the value"
         return f"a list of lists with one element each: {value} isn't a list"
     if source and inner.each_code:
-        return f"a list of lists: {of_path(inner.each_code)} {each}'s {as_code(source)}, if not null"
+        return f"a list of lists: {of_path(inner.each_code)} {as_code(source)}, if not null, for {each}"
     return f"a list of lists: {_read_from(source or inner.each_code, each)}, if not null"
-
-
-def _if_list(splat: Splat) -> str:
-    """Returns the caveat ", if `x` is a list" for a source of unknown type, and "" for other sources."""
-    if splat.role is not Role.UNKNOWN:
-        return ""
-    written = splat.context.in_plan.value(splat.site.source)
-    # Omit the caveat if defaults or tfvars give a nonempty list: `variable "hosts" { default = [{ name = "web" }] }`.
-    # To be cautious, keep it for `[]`, which may only be a placeholder.
-    if written.is_sequence and public_length(written):
-        return ""
-    return f", if {as_code(splat.source_text)} is a list"

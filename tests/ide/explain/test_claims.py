@@ -39,7 +39,7 @@ def explained(locals_: str, expression: str) -> tuple[Explanation | None, Any]:
     if placed.attribute.name != "it" or placed.attribute.value is None or placed.attribute.has_invalid_splat:
         return None, None
     context = next(contexts(module, placed))
-    return meaning(context) and explain(context), context.scope
+    return None if meaning(context) is None else explain(context), context.scope
 
 
 def false_claim(said: Explanation, scope: Any, value: Any) -> str | None:

@@ -89,7 +89,7 @@ var.hosts[*].nics[0].ip                  # `nics[0].ip` of each element
 var.hosts[*].nics[*].ip                  # A list of lists: the `ip` of each of `nics`, for each element
 var.hosts[*].nics[*]                     # A list of lists: the `nics` of each element
 var.hosts[*].nics[*].ports[*]            # A list of lists of lists: `nics[*].ports[*]` of each element
-var.hosts[*].gpu[*].id                   # A list of lists: the `id` of each element's `gpu`, if not null
+var.hosts[*].gpu[*].id                   # A list of lists: the `id` of `gpu`, if not null, for each element
 var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
 var.hosts[*][*].name                     # A list of lists: the `name` of each element, if not null
 var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
@@ -106,9 +106,7 @@ var.site[*].index                        # A list with the `index` of `var.site`
 var.disks[*].size                        # The `size` of each element. Fails when `var.disks` is null
 var.names[*]                             # The elements of the set as a list
 var.grid[*][0]                           # The first element of each inner list
-var.any[*]                               # The list itself, or a list with the value in it if it isn't one
-var.any[*].id                            # The `id` of each element, if `var.any` is a list
-module.remote.ids[*].id                  # The `id` of each element, if `module.remote.ids` is a list
+var.any[*].id                            # The `id` of each element. The code below does the same if `var.any` is a list
 concat(var.users[*], [])                 # A list with the whole map in it, or an empty list if it's null
 
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
