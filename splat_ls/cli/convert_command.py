@@ -13,6 +13,10 @@ from splat_ls.conversions.conversion import Conversion, Refusal, rewrite
 from splat_ls.conversions.conversions import full_form, legacy_form, other_forms, why_no_splat
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.layout import formatted
+from splat_ls.lint.attribute_checker import check_attribute
+from splat_ls.lint.rule import Topic
+from splat_ls.lint.settings import Settings
+from splat_ls.rules import RULES
 from splat_ls.semantic.context import NodeContext
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.render import one_line
@@ -56,7 +60,9 @@ def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[st
         likely, *others = forms
         code = f"`{context.one_line_of()}`"
         match likely, rewrite(context, likely):
-            case _, Refusal(reason=reason, repair=Fix() as repair):
+            case _, Refusal(reason=reason, repair=Fix() as proposed) if repair := _valid_repair(
+                snippet, context, proposed
+            ):
                 click.echo(f"Repaired {code}. {reason}.", err=True)
                 return snippet.edited(repair.edits)
             case _, Refusal(reason=reason):
@@ -71,6 +77,20 @@ def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[st
                         click.echo(f"Use `{one_line(other.code)}` {other.condition}.", err=True)
                 return snippet.edited(fix.edits)
     return refusals
+
+
+def _valid_repair(context: NodeContext, proposed: Fix) -> Fix | None:
+    """Returns `proposed` if an editor offers it for a map splat too, and otherwise the editor's first fix.
+
+    For example, a plain loop repairs `map[*].id`, but not `map[*].id[0]`.
+    """
+    if not splats(context):
+        return proposed
+    for finding in check_attribute(context.attribute, RULES, Settings()):
+        if Topic.SOURCE in finding.topics and context.span().contains(finding.span):
+            is_offered = any(fix.edits == proposed.edits for fix in finding.menu)
+            return proposed if is_offered else finding.advice
+    return None
 
 
 def _forms(context: NodeContext, form: str) -> Sequence[Conversion | Refusal]:

@@ -24,7 +24,7 @@ from splat_ls.semantic.splats import Splat, splats
 from splat_ls.splat.from_for import COUNTERS, from_for, is_over_one_value
 from splat_ls.splat.loop_variables import Naming, splat_variables
 from splat_ls.splat.render import keeps_comments
-from splat_ls.splat.site import Role, SplatSite, splat_sites
+from splat_ls.splat.site import Role, SplatSite, role_of, splat_sites
 from splat_ls.splat.to_for import map_in_values, to_for
 from splat_ls.splat.to_full import to_full
 from splat_ls.splat.to_legacy import to_legacy
@@ -104,9 +104,15 @@ def _wrapping_guesses(found: Sequence[Splat]) -> list[set[int]]:
     if first.role is Role.MAP and not first.site.each_steps and not first.site.rest:
         return [{first.site.marker}]
     wrapping = {splat.site.marker for splat in found if _may_wrap(splat)}
-    if not wrapping:
+    if not wrapping and first.role is not Role.UNKNOWN:
         return [wrapping]
     written = _written_value(first.context, first.site.source)
+    if not wrapping:
+        # `var.untyped[*].id` only gets a null check if its default is one object, or null.
+        if written.is_null and not first.source_value.is_null:
+            return [set(), {first.site.marker}]
+        is_one_object = role_of(written, first.site.each_steps) is Role.SINGLE
+        return [{first.site.marker}, set()] if is_one_object else [wrapping]
     # A bare splat of a variable usually makes it optional. One of a module's output, `module.net.ids[*]`, is a habit.
     seems_optional = first.source_value.is_from_variable or is_idiom(first) or _is_from_one(first)
     if written.is_null or (seems_optional and not written.is_sequence):
@@ -150,7 +156,7 @@ def _with_assumption_about(splat: Splat, form: Conversion, *, wraps: bool) -> Co
     """Adds what `form` assumes about the source of `splat`, which isn't known to be a map or a single value."""
     source = splat.source_value
     is_nested = splat.site.outer is not None
-    name = "each inner value" if is_nested else _source_name(splat.source_text)
+    name = _source_name(splat.own_source) if splat.own_source else "each element"
     doubt = None
     if (
         _may_wrap(splat)

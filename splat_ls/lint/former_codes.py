@@ -56,6 +56,8 @@ def former_codes(reported: ReportedViolation) -> Iterator[str]:
     lacks_value = reported.blamed.lacks_value if reported.blamed else reported.rule.explains_absence
     if code := _BY_WORLD.get((reported.world, lacks_value)):
         yield code
+    if reported.rule.code == "map-splat":
+        yield from _type_errors_of_objects(reported)
     yield from _older_codes(reported.rule.code, reported.violation)
 
 
@@ -97,9 +99,6 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             # A splat with a failing step used to be inferred as a list, so it was reported where a list isn't allowed.
             # For example, `"id-${x[*].id[0]}"` was a `splat-in-string`. Today, the failing `[0]` is reported instead.
             yield from _codes_of_use(context)
-        case _ if code == "map-splat" and _was_one_object(violation):
-            # The source used to count as one object, so its failures were type errors: `keys(local.ports[*])`.
-            yield from (_TYPE_ERRORS[FailureSite(context.attribute, failure).kind] for failure in violation.explains)
         case Splat() if code == "map-splat" and subject.source_value.merged_map:
             # The splat of a `merge` with an unknown part used to be inferred as a valid list.
             yield from _codes_of_use(context)
@@ -128,14 +127,23 @@ def _older_codes(code: str, violation: Violation) -> Iterator[str]:
             yield "type-mismatch"
 
 
-def _was_one_object(violation: Violation) -> bool:
-    """Returns whether a `map-splat` is like `keys(object[*])`, `object[*][0].id` or `{}[*].id`."""
-    splat = violation.subject
-    if not isinstance(splat, Splat) or not splat.site.each_steps:
-        return violation.cause is not None and violation.cause.has_repair
-    source = splat.source_value
-    is_object = source.type.kind is Kind.OBJECT and not source.is_instance_map
-    return is_object and (source.length == 0 or number_of(splat.site.each_steps[0]) is not None)
+def _type_errors_of_objects(reported: ReportedViolation) -> Iterator[str]:
+    """Yields the codes that a `map-splat` had while its source counted as one object.
+
+    Examples are `keys(object[*])`, `object[*][0].id` and `{}[*].id`.
+    """
+    violation = reported.violation
+    sites = [FailureSite(violation.context.attribute, failure) for failure in violation.explains]
+    if reported.blamed:
+        sites = [reported.blamed.failure.site]
+    for site in sites:
+        if splat := site.splat:
+            source = splat.source_value
+            is_object = source.type.kind is Kind.OBJECT and not source.is_instance_map
+            if is_object and (source.length == 0 or number_of(splat.site.each_steps[0]) is not None):
+                yield _TYPE_ERRORS[site.kind]
+        elif not violation.is_wrong_shape:
+            yield _TYPE_ERRORS[site.kind]  # `MapSplat.explain` has traced the failure back to a bare splat.
 
 
 def _codes_of_use(context: NodeContext) -> Iterator[str]:

@@ -88,6 +88,13 @@ class Splat(Record, dict=True):
         return one_line(self.source_code)
 
     @property
+    def own_source(self) -> str:
+        """Like `source_text`, but for a nested splat, only the code between the two stars: `nics` in `x[*].nics[*]`."""
+        if self.site.outer is None:
+            return self.source_text
+        return self.steps_code(self.site.outer.marker + 1, self.site.marker).removeprefix(".")
+
+    @property
     def span(self) -> Span:
         """The span to underline: the `x.*.id` of `x.*.id[0]`, or just the star if that code has several lines."""
         start = self.site.traversal.start

@@ -37,18 +37,8 @@ def splat_sentence(found: Sequence[Splat]) -> str:
 
 def source_phrase(splat: Splat) -> str:
     """Names a splat's source at the start of a sentence. For the second splat of `x[*][*]`, it's "Each element"."""
-    source = _own_source(splat)
+    source = splat.own_source
     return as_code(source) if source else "Each element"
-
-
-def _own_source(splat: Splat) -> str:
-    """Returns the code of a splat's source.
-
-    For a nested splat, that's only the code between the two stars: `nics` in `x[*].nics[*]`.
-    """
-    if splat.site.outer is None:
-        return splat.source_text
-    return splat.steps_code(splat.site.outer.marker + 1, splat.site.marker).removeprefix(".")
 
 
 def _of_null(splat: Splat) -> str:
@@ -142,7 +132,7 @@ def _nested(inner: Sequence[Splat], path: str, each: str) -> str:
 
 def _of_inner_list(inner: Splat, each: str) -> str:
     """Returns the sentence for a nested splat whose source is a list, as in `hosts[*].nics[*].ip` or `grid[*][*]`."""
-    source = _own_source(inner)
+    source = inner.own_source
     path = inner.each_code
     if source and path:
         return f"a list of lists: {of_path(path)} each of {as_code(source)}, for {each}"
@@ -155,7 +145,7 @@ def _of_inner_list(inner: Splat, each: str) -> str:
 
 def _of_inner_value(inner: Splat, each: str) -> str:
     """Returns the sentence for `hosts[*].gpu[*].id`, where `gpu` is one value or null."""
-    source = _own_source(inner)
+    source = inner.own_source
     if inner.source_value.null is Nullness.NEVER:
         value = as_code(source) if source else "the value"
         return f"a list of lists with one element each: {value} isn't a list"

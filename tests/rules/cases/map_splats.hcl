@@ -376,3 +376,24 @@ locals {
     p.port # splat-ls: ignore[unknown-attribute]
   ]
 }
+
+variable "users" {
+  type    = map(object({ id = number }))
+  default = { ann = { id = 1 } }
+}
+locals {
+  a = [for user in var.users[*] :
+    user.id # splat-ls: ignore[unknown-attribute]
+  ]
+  b = [for user in var.users[*] : user.id]
+#>                 ^^^^^^^^^^^^ warning map-splat: With its default, `var.users` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `var.users`
+}
+
+module "users" {
+  source = "./users"
+  users  = { ann = { id = 1 } } # splat-ls: ignore[unknown-attribute]
+}
+#- users/main.tf
+variable "users" { type = map(object({ id = number })) }
+output "ids" { value = [for user in var.users[*] : user.id] }

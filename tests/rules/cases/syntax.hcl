@@ -63,3 +63,11 @@ resource "terraform_data" "this" {
 #> manual: Use `var.hosts[*].nics[0]` (for each element)
 #> manual: Use `var.hosts[0].nics`
 }
+
+### No safe fix respells two splats that fail with the default
+variable "servers" { default = [{ nics = [{ ip = "a" }] }] }
+locals { a = var.servers.*.nics[*].ip }
+#>           ^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> manual: Use `var.servers[*].nics[*].ip` (for each element)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: With the default of `var.servers`, each element is a list, so it has no `ip`
+#> manual: Use `var.servers[*].nics[*].ip` (for each element)
