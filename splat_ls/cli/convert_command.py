@@ -60,9 +60,7 @@ def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[st
         likely, *others = forms
         code = f"`{context.one_line_of()}`"
         match likely, rewrite(context, likely):
-            case _, Refusal(reason=reason, repair=Fix() as proposed) if repair := _valid_repair(
-                snippet, context, proposed
-            ):
+            case _, Refusal(reason=reason, repair=Fix() as proposed) if repair := _valid_repair(context, proposed):
                 click.echo(f"Repaired {code}. {reason}.", err=True)
                 return snippet.edited(repair.edits)
             case _, Refusal(reason=reason):

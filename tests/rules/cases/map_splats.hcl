@@ -397,3 +397,22 @@ module "users" {
 #- users/main.tf
 variable "users" { type = map(object({ id = number })) }
 output "ids" { value = [for user in var.users[*] : user.id] }
+
+### A bare splat of an untyped map
+variable "labels" { default = { team = "shop" } }
+resource "terraform_data" "this" { for_each = var.labels[*] }
+#>                                            ^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `var.labels`
+locals {
+  a = keys(var.labels[*])
+#>         ^^^^^^^^^^^^^ error map-splat: `var.labels` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `var.labels`
+  b = join(",", var.labels[*])
+#>              ^^^^^^^^^^^^^ warning map-splat: With its default, `var.labels` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values(var.labels)`
+#> manual: Use `[for o in var.labels : o]`
+  c = [for labels in var.labels[*] : labels.team]
+  d = [for labels in var.labels[*] : labels.taem]
+#>                                   ^^^^^^^^^^^ warning unknown-attribute: With the default of `var.labels`, the elements have no `taem`
+#> manual: Use `labels.team`
+}
