@@ -13,15 +13,15 @@ Several searches run, the most reliable first. Each row has a search, a wrong re
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Final
 
 from splat_ls.functions.signatures import FUNCTIONS
+from splat_ls.intent.address_index import AddressIndex
 from splat_ls.intent.typos import attribute_names, is_misspelling, names_with_same_words, similar_names
 from splat_ls.module.module import Module
 from splat_ls.module.resolve import iterator_names
-from splat_ls.semantic.references import blocks_of_type
 from splat_ls.semantic.undeclared import BUILT_IN_ROOTS, MISTAKEN_PREFIXES, PREFIXES, Undeclared
 from splat_ls.sources.declaration import VALUES, owner_address
 from splat_ls.syntax.nodes import children, mentions
@@ -67,22 +67,43 @@ def renames(undeclared: Undeclared) -> Iterator[list[Correction]]:
         return
     kind, _, written = undeclared.written.rpartition(".")
     length = len(undeclared.names)
-    of_kind = sorted(blocks_of_type(undeclared.attribute.module, kind))
-    siblings = _without_cycles([Correction(address, length) for address in of_kind], undeclared)
-    if siblings and kind not in PREFIXES:
-        if _is_attribute_of(siblings[0].code, undeclared):
-            yield [Correction(f"{sibling.code}.{written}", length) for sibling in siblings]
+    index = _index(undeclared.attribute.module)
+
+    def corrections(addresses: Iterable[str]) -> list[Correction]:
+        return _without_cycles([Correction(address, length) for address in addresses], undeclared)
+
+    of_kind = index.of_kind(kind)
+    if of_kind and kind not in PREFIXES:
+        if _is_attribute_of(next(iter(of_kind)), undeclared):
+            yield [Correction(f"{sibling.code}.{written}", length) for sibling in corrections(of_kind)]
         elif len(of_kind) == 1:
-            yield siblings
-    by_name = {sibling.code.rpartition(".")[2]: sibling for sibling in siblings}
+            yield corrections(of_kind)
+    related = corrections(index.with_same_words(undeclared.written))
+    by_name = {sibling.code.rpartition(".")[2]: sibling for sibling in related}
     yield [by_name[name] for name in names_with_same_words(written, by_name)]
+
+
+def may_be_generated(undeclared: Undeclared) -> bool:
+    """Returns whether a generated file may declare the name. False for a loop variable or an evident slip."""
+    if undeclared.is_loop_variable:
+        return False
+    return not any(correction.is_evident for found in slips(undeclared) for correction in found)
 
 
 def is_unfinished(undeclared: Undeclared) -> bool:
     """Returns whether more typing can make the name valid, as for `var.li` in a module with `var.list`."""
     written = undeclared.written
-    valid = (*undeclared.attribute.module.addresses, *_roots_in_scope(undeclared), *FUNCTIONS, *PREFIXES, "for")
-    return any(name.startswith(written) for name in valid)
+    if _index(undeclared.attribute.module).has_prefix(written):
+        return True
+    if not undeclared.is_bare_word:
+        return False
+    return any(name.startswith(written) for name in (*_roots_in_scope(undeclared), *FUNCTIONS, *PREFIXES, "for"))
+
+
+def _index(module: Module) -> AddressIndex:
+    index = module.cached(AddressIndex, lambda: AddressIndex(module.addresses))
+    assert index  # Listing the addresses evaluates nothing, so it can't run into a cycle.
+    return index
 
 
 def _near_addresses(names: tuple[str, ...], module: Module) -> tuple[list[Correction], list[Correction]]:
@@ -90,7 +111,7 @@ def _near_addresses(names: tuple[str, ...], module: Module) -> tuple[list[Correc
     similar = []
     for length in range(2, len(names) + 1):
         written = ".".join(names[:length])
-        for address in similar_names(written, module.addresses):
+        for address in _index(module).similar(written):
             if address.startswith(("output.", f"{VALUES}.")):
                 continue  # No expression can refer to an output or to a value in tfvars.
             similar.append(Correction(address, length, is_evident=is_misspelling(written, address)))

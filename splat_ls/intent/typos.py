@@ -26,10 +26,10 @@ def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
     For example, `report_queue` matches `nightly_report_queue`, `queue` and `queue-report`, but not `mail_queue`.
     Only the matches with the fewest added or dropped words are returned. Here, that's `queue-report`.
     """
-    written_words = set(_words(written))
+    written_words = set(words_of(written))
     distances = {}
     for name in names:
-        words = set(_words(name))
+        words = set(words_of(name))
         if words <= written_words or written_words <= words:
             distances[name] = len(words ^ written_words)
     closest = min(distances.values(), default=0)
@@ -59,10 +59,10 @@ def is_misspelling(written: str, known: str) -> bool:
     This test accepts fewer names than `is_typo`. It treats a different short word as deliberate, as in `var.zone_a` and
     `var.zone_b`.
     """
-    return not _is_related(written, known) and not _differs_in_short_word(_words(written), _words(known))
+    return not _is_related(written, known) and not _differs_in_short_word(words_of(written), words_of(known))
 
 
-def _words(name: str) -> list[str]:
+def words_of(name: str) -> list[str]:
     return name.lower().replace("-", "_").replace(".", "_").split("_")
 
 

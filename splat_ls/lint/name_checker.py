@@ -6,6 +6,7 @@ They run apart from the other rules, once for each top-level block:
 - Their fixes aren't validated. A misspelled name is corrected even if the expression then fails for another reason.
 - The server doesn't cache their findings, because any new declaration can change which name they suggest. If they were
   cached with the other findings, typing a declaration's name would reevaluate every attribute with an undeclared name.
+  `unknown-name` caches its own results instead.
 """
 
 from __future__ import annotations

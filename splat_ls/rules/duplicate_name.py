@@ -20,8 +20,8 @@ class DuplicateName(Rule):
         resource "aws_subnet" "private" { … }  # rename or remove it
 
     Override files don't count, nor does a `.tofu` file that replaces a `.tf` file. Different files are only compared in
-    a folder that has a `terraform` block and reads at most four undeclared variables. Other folders often hold
-    unrelated snippets. A local that's set twice in one block is a `syntax-error`.
+    a folder that has a `terraform` block. Other folders often hold unrelated snippets.
+    A local that's set twice in one block is a `syntax-error`.
 
     `fix` changes nothing, even with `--unsafe`.
     """

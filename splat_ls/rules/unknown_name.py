@@ -1,21 +1,23 @@
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import chain
 
 from splat_ls.failures.shared_cause import SharedCause
 from splat_ls.fixes.fix import Fix
 from splat_ls.fixes.rename import ranked, rename
 from splat_ls.functions.signatures import FUNCTIONS
-from splat_ls.intent.corrections import Correction, is_unfinished, renames, slips
+from splat_ls.intent.corrections import Correction, is_unfinished, may_be_generated, renames, slips
 from splat_ls.intent.typos import similar_names
 from splat_ls.lint.rule import Category, NameViolation, Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext
 from splat_ls.semantic.undeclared import Undeclared, may_have_undeclared, resolves_names, undeclared_references
+from splat_ls.sources.declaration import LABELS, owner_address
 from splat_ls.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.syntax.nodes import Call
+from splat_ls.text.record import Record
 from splat_ls.text.span import Span
 from splat_ls.value.value import Tristate
 
@@ -29,9 +31,12 @@ class UnknownName(Rule):
         value = aws_ami.base[*].id          # data.aws_ami.base
         value = [for o in var.list : p.id]  # o
 
-    Every undeclared name is reported if the folder has a `terraform` block and at most four undeclared variables.
+    Every undeclared name is reported if the folder has a `terraform` block, unless it only has override files.
     In other folders, a tool such as Terragrunt may add files before a plan. There, the rule only reports evident typos,
     forgotten prefixes and most unknown words in loops. The same goes for standard input and untitled documents.
+
+    To have all names in a folder checked, add `terraform {}` to it. If a tool copies declarations into a folder that
+    has such a block, put `rules.unknown-name = "off"` in a `.splat-ls.toml` there. Only the closest such file applies.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
     reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.
@@ -68,16 +73,62 @@ locals {
 """
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
-        if may_have_undeclared(block, module) or not block.used_functions <= FUNCTIONS:
+        if may_have_undeclared(block, module):
+            yield from _unhidden(_suspects_in_block(block, module), module)
+        if not block.used_functions <= FUNCTIONS:
             for placed in attributes_in(block):
-                yield from unknown_names(placed, module)
+                yield from _misspelled_functions(placed, module)
+
+
+class _Suspect(Record):
+    """A violation that's reported unless broken code may declare `name`."""
+
+    violation: NameViolation
+    name: str | None
+    """None for a loop variable, which only its loop can declare."""
 
 
 def unknown_names(placed: PlacedAttribute, module: Module) -> Iterator[NameViolation]:
     """Yields the undeclared references and the misspelled functions in an attribute."""
-    for undeclared in undeclared_references(placed, module):
-        if violation := _reference_violation(undeclared):
-            yield violation
+    yield from _unhidden(_suspects([placed], module, is_whole=module.sources.completeness.is_whole), module)
+    yield from _misspelled_functions(placed, module)
+
+
+def _suspects_in_block(block: Block, module: Module) -> list[_Suspect]:
+    """Caches `_suspects`, because each keystroke repeats the check, and a lost file leaves hundreds of wrong uses."""
+    is_whole = module.sources.completeness.is_whole
+
+    def find() -> list[_Suspect]:
+        attributes = list(attributes_in(block))
+        # Depend on all that the block declares, so that editing the block frees the entry.
+        for address in set(map(owner_address, attributes)):
+            module.declaration(address)
+        return _suspects(attributes, module, is_whole=is_whole)
+
+    if block.type not in LABELS:
+        return find()  # A block such as `import` declares nothing to depend on.
+    found = module.cached((_suspects, block, is_whole), find)
+    return find() if found is None else found
+
+
+def _suspects(attributes: Iterable[PlacedAttribute], module: Module, *, is_whole: bool) -> list[_Suspect]:
+    suspects = []
+    for placed in attributes:
+        for undeclared in undeclared_references(placed, module):
+            if is_whole or not may_be_generated(undeclared):
+                name = None if undeclared.is_loop_variable else undeclared.names[-1]
+                suspects.append(_Suspect(_reference_violation(undeclared), name))
+    return suspects
+
+
+def _unhidden(suspects: Iterable[_Suspect], module: Module) -> Iterator[NameViolation]:
+    completeness = module.sources.completeness
+    for suspect in suspects:
+        if suspect.name is None or not completeness.may_hide(suspect.name):
+            yield suspect.violation
+
+
+def _misspelled_functions(placed: PlacedAttribute, module: Module) -> Iterator[NameViolation]:
     for call in placed.attribute.used_names.calls:
         # Don't report `map` as a typo for `max`, because `map` was a function until Terraform 0.15.
         if call.name in FUNCTIONS or call.name == "map":
@@ -86,20 +137,8 @@ def unknown_names(placed: PlacedAttribute, module: Module) -> Iterator[NameViola
             yield violation
 
 
-def _reference_violation(undeclared: Undeclared) -> NameViolation | None:
-    completeness = undeclared.attribute.module.sources.completeness
-    searches = slips(undeclared)
-    is_evident = any(correction.is_evident for found in searches for correction in found)
-    # If generated files may add declarations, only report the mistakes that such files can't explain.
-    # These are evident typos, and bare words in a loop, which are probably meant as loop variables.
-    is_loop_variable = undeclared.is_bare_word and bool(undeclared.reference.loops)
-    if not (is_evident or is_loop_variable or completeness.is_whole):
-        return None
-    # Skip a name that may be declared in code that doesn't parse. A loop variable can only be declared by its loop.
-    if not is_loop_variable and completeness.may_hide(undeclared.names[-1]):
-        return None
-
-    menu = ranked(_fixes(undeclared, found) for found in chain(searches, renames(undeclared)))
+def _reference_violation(undeclared: Undeclared) -> NameViolation:
+    menu = ranked(_fixes(undeclared, found) for found in chain(slips(undeclared), renames(undeclared)))
     advice = menu.advice.replacement if menu.advice else None
     names = undeclared.names
     # If the correction only replaces the first name, report only that name.

@@ -10,16 +10,9 @@ from __future__ import annotations
 
 import re
 from functools import cached_property
-from typing import Final
 
-from splat_ls.sources.file_names import is_module_file
+from splat_ls.sources.file_names import is_module_file, is_override
 from splat_ls.sources.module_index import ModuleIndex
-
-_MAX_UNDECLARED_VARIABLES: Final = 4
-"""A folder with more undeclared variables than this is probably missing a file.
-
-In a sample of 139 real mistakes from public commits, no folder exceeded this limit.
-"""
 
 
 class Completeness:
@@ -43,9 +36,8 @@ class Completeness:
         """
         if self._is_snippet or not any(block.type == "terraform" for block in self._blocks):
             return False
-        undeclared = {address for block in self._blocks for address in block.used_addresses - self._index.addresses}
-        variables = [address for address in undeclared if address.startswith("var.")]
-        return len(variables) <= _MAX_UNDECLARED_VARIABLES
+        # A folder with nothing but override files is meant to be copied into a module.
+        return not all(is_override(path) for path in self._index.trees if is_module_file(path))
 
     @cached_property
     def has_merge_conflict(self) -> bool:
@@ -57,8 +49,8 @@ class Completeness:
         if any(map(is_module_file, self._index.unreadable)):
             return True
         # Any occurrence of the name may be a declaration, except after a dot: `var.zones` is only a reference.
-        declaration = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-])")
-        return any(declaration.search(code) for code in self._broken_code)
+        mentions = (code for code in self._broken_code if name in code)
+        return any(re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-])", code) for code in mentions)
 
     @cached_property
     def _broken_code(self) -> list[str]:

@@ -87,10 +87,18 @@ def test_any_other_name_is_only_reported_in_a_whole_folder(splat_ls, value, mess
     assert found(splat_ls, WHOLE + text) == [message]
 
 
-@pytest.mark.parametrize(("count", "reported"), [(4, 4), (5, 0)])
-def test_a_folder_that_lacks_five_variables_is_not_whole(splat_ls, count, reported):
-    variables = ", ".join(f"var.v{number}" for number in range(count))
-    assert len(found(splat_ls, WHOLE + reading(f"[{variables}]"))) == reported
+@pytest.mark.parametrize("count", [4, 5, 100])
+def test_more_undeclared_variables_hide_no_finding_and_no_advice(splat_ls, count):
+    variables = [f"var.v{number}" for number in range(count)]
+    text = WHOLE + DECLARATIONS + reading(f"[{', '.join(variables)}, var.web_hosts]")
+    expected = [f"`{variable}` isn't declared" for variable in variables]
+    assert found(splat_ls, text) == [*expected, "`var.web_hosts` isn't declared: use `var.hosts`"]
+
+
+def test_a_folder_of_override_files_is_not_whole(splat_ls):
+    splat_ls.write({"ci_override.tf": WHOLE + reading("var.account"), "terraform.tfvars": ""})
+    assert splat_ls("check").status == 0
+    assert found(splat_ls, "locals {}\n") == ["`var.account` isn't declared"]
 
 
 @pytest.mark.parametrize("arguments", ["-", "--stdin-filename main.tf"])

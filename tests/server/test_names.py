@@ -1,5 +1,10 @@
 """Wrong names in an editor."""
 
+from cProfile import Profile
+
+import pytest
+
+from splat_ls.intent.corrections import slips
 from tests.server.editor import Editor
 
 TEXT = 'terraform {}\nvariable "hosts" {}\nlocals {\n  a = %s\n}\n'
@@ -55,3 +60,30 @@ def test_a_declaration_in_another_file_changes_the_findings(tmp_path):
 def test_an_untitled_document_only_gets_typos(tmp_path):
     file = Editor(tmp_path).open("untitled:Untitled-1", TEXT % "[var.zone, var.hsots]")
     assert [finding["message"] for finding in file.findings] == ["`var.hsots` isn't declared: use `var.hosts`"]
+
+
+@pytest.mark.parametrize(
+    ("text", "messages"),
+    [
+        ("", []),
+        ('terraform {}\nvariable "zone"\n', []),
+        ('terraform {}\nvariable "main_zone" {}\n', ["`var.zone` isn't declared: use `var.main_zone`"]),
+    ],
+)
+def test_an_unchanged_block_follows_the_edits_of_another_file(tmp_path, text, messages):
+    editor = Editor(tmp_path)
+    other = editor.open("a.tf", "terraform {}\n")
+    file = editor.open("main.tf", "locals {\n  a = var.zone\n}\n")
+    assert [finding["message"] for finding in file.findings] == ["`var.zone` isn't declared"]
+    other.edit((0, len(other.text), text))
+    assert [finding["message"] for finding in file.findings] == messages
+
+
+def test_a_keystroke_only_searches_for_the_names_in_its_block(tmp_path):
+    outputs = "".join(f'output "o{number}" {{ value = var.v{number} }}\n' for number in range(100))
+    file = Editor(tmp_path).open("main.tf", TEXT % "var.zone + 1" + outputs)
+    at = file.text.index("1")
+    with Profile() as profile:
+        file.edit((at, at, "2"))
+    assert file.codes == ["unknown-name"] * 101
+    assert [entry.callcount for entry in profile.getstats() if entry.code is slips.__code__] == [1]
