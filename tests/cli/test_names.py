@@ -117,6 +117,7 @@ def test_standard_input_is_never_whole(splat_ls, arguments):
         'resource "x_y" "a" {\n  provisioner "local-exec" {\n    when = destroy\n    command = self.id\n  }\n}',
         'resource "x_y" "a" {\n  connection {\n    host = var.account\n  }\n}',
         'resource "x_y" "a" {\n dynamic "b" {\n  for_each = [1]\n  iterator = it\n  content { c = it.key }\n }\n}',
+        'resource "x_y" "a" {\n  lifecycle {\n    action_trigger { on_failure = continue }\n  }\n}',
         'check "a" {\n  data "http" "b" {}\n  assert {\n    condition = data.http.b.id != ""\n  }\n}',
         reading('[convert(["a"], list(string)), map("a", 1), added_next_year(1), false ? flaten([]) : []]'),
         reading("var.account") + "#- override.tf\n" + reading("1"),
