@@ -39,7 +39,8 @@ class UnknownName(Rule):
     has such a block, put `rules.unknown-name = "off"` in a `.splat-ls.toml` there. Only the closest such file applies.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
-    reported if it's one typo away from a built-in one. `provider` blocks and test files aren't checked.
+    reported if it's one typo away from a built-in one. Test files aren't checked, and nor is a `provider` block that
+    no resource or data source in the folder uses.
 
     `fix` changes nothing, even with `--unsafe`. Editors offer the correction.
     """

@@ -122,6 +122,7 @@ def test_standard_input_is_never_whole(splat_ls, arguments):
         reading('[convert(["a"], list(string)), map("a", 1), added_next_year(1), false ? flaten([]) : []]'),
         reading("var.account") + "#- override.tf\n" + reading("1"),
         reading("var.account") + '#- more.tf.json\n{"variable": {"account": {}}}',
+        'resource "aws_vpc" "a" {}\n#- a.tftest.hcl\nprovider "aws" { region = var.account }',
         '#- a.tftest.hcl\nrun "a" {\n  command = plan\n  variables {\n    b = run.setup.id\n  }\n}',
     ],
 )
@@ -136,6 +137,26 @@ def test_names_that_need_no_declaration(splat_ls, code):
 def test_broken_code_only_hides_the_names_in_it(splat_ls, broken):
     text = WHOLE + reading("[local.size, local.other]") + f"#- locals.tf\n{broken}\n"
     assert found(splat_ls, text) == ["`local.other` isn't declared"]
+
+
+@pytest.mark.parametrize(
+    ("alias", "user", "is_reported"),
+    [
+        ("", 'resource "aws_vpc" "a" {}', True),
+        ("", '#- data.tf\ndata "aws_vpc" "a" {}', True),
+        ("", 'resource "x_y" "a" { provider = aws }', True),
+        ("", 'resource "awscc_vpc" "a" {}', False),
+        ("", 'resource "aws_vpc" "a" { provider = aws.west }', False),
+        ("", 'resource "aws_vpc" "a" {}\n#- override.tf\nprovider "aws" { region = "eu" }', False),
+        ("", "resource {}\nprovider {}", False),
+        ('alias = "west"', 'resource "aws_vpc" "a" {}', False),
+        ('alias = "west"', 'resource "aws_vpc" "a" { provider = aws.west }', True),
+        ('alias = "west"', 'resource "aws_vpc" "a" { provider = aws.west[each.key] }', True),
+    ],
+)
+def test_a_provider_is_checked_if_a_resource_uses_it(splat_ls, alias, user, is_reported):
+    text = f'{WHOLE}provider "aws" {{\n  {alias}\n  region = var.region\n}}\n{user}\n'
+    assert ("`var.region` isn't declared" in found(splat_ls, text)) == is_reported
 
 
 def test_a_half_typed_line_does_not_hide_the_uses_in_its_block(splat_ls):
