@@ -78,7 +78,7 @@ def is_intended(site: FailureSite) -> bool:
         # Excuse a "known after apply" failure if it goes away with the plan's defaults and tfvars.
         # For example, `toset(web[*].id)` is known if those values give `web` no instances.
         return site.recurs_in(site.attribute.in_plan) is None
-    open_conditions = failure.guard.undecided - {GuardKind.BLOCK, GuardKind.ELEMENT}
+    open_conditions = failure.guard.open_conditions
     if not failure.guard.is_caught and not open_conditions and not _is_in_optional_block(site):
         return False
 

@@ -19,6 +19,7 @@ class GuardKind(Enum):
     BLOCK = "a block must have at least one instance"
     ELEMENT = "a collection must have at least one element"
     CONDITION = "the condition of a conditional, or the `if` of a loop, must select the node"
+    ARM_TYPE = "the arm that a conditional doesn't choose must keep its type, which it can lose by failing"
     OPERAND = "the other operand of `&&` or `||` must not decide the result alone"
     CATCH = "`try` or `can` catches the node's failures"
 
@@ -60,6 +61,11 @@ class Guard(Record, frozen=False, eq=False):
     def undecided(self) -> set[GuardKind]:
         """The kinds of the guards that may or may not hold."""
         return {guard.kind for guard in self if guard.holds is Tristate.UNKNOWN}
+
+    @property
+    def open_conditions(self) -> set[GuardKind]:
+        """The kinds in `undecided` that an author writes to avoid a failure."""
+        return self.undecided & {GuardKind.CONDITION, GuardKind.OPERAND, GuardKind.CATCH}
 
 
 UNGUARDED: Final = Guard(GuardKind.BLOCK, Tristate.YES)
