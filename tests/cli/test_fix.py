@@ -209,3 +209,9 @@ def test_a_fix_whose_finding_comes_back_is_not_written(splat_ls, monkeypatch):
     splat_ls.write({"main.tf": "locals {\n  a = [var.a, var.b.*.id]\n}\n"})
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == "locals {\n  a = [var.a, var.b[*].id]\n}\n"
+
+
+def test_a_number_that_names_a_block_does_not_become_an_index(splat_ls):
+    splat_ls.write({"main.tf": 'resource "x_y" "200" {}\nlocals {\n  a = x_y.200.disks.0\n}\n'})
+    splat_ls("fix")
+    assert "x_y.200.disks" in splat_ls.read("main.tf")
