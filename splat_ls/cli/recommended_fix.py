@@ -6,11 +6,15 @@ import os
 import shlex
 from collections.abc import Sequence
 from pathlib import PurePath
+from typing import Final
 
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.report import Report, shown_path
 from splat_ls.cli.targets import STDIN
 from splat_ls.sources.file_names import is_unnamed_pipe
+
+_MAX_PATHS: Final = 5
+"""More paths are replaced by a word to fill in. Their common folder won't do, because it may have unchecked files."""
 
 
 def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: FileOptions) -> str:
@@ -29,14 +33,19 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
         words.append("--no-gitignore")
     if options.config:
         words += ["--config", shown_path(options.config)]
-    for var_file in options.var_files:
-        words += ["--var-file", "FILE" if is_unnamed_pipe(var_file.path) else shown_path(var_file.path)]
+    var_files = ["FILE" if is_unnamed_pipe(file.path) else shown_path(file.path) for file in options.var_files]
+    for var_file in _abridged(var_files, "FILE..."):
+        words += ["--var-file", var_file]
     if options.stdin_filename:
         words += ["--stdin-filename", options.stdin_filename]
     targets = [STDIN] if STDIN in paths else _paths_to_fix(reports, paths)
     if targets != [os.curdir]:
-        words += targets
+        words += _abridged(targets, "PATH...")
     return shlex.join(words)
+
+
+def _abridged(paths: list[str], stand_in: str) -> list[str]:
+    return paths if len(paths) <= _MAX_PATHS else [stand_in]
 
 
 def _paths_to_fix(reports: Sequence[Report], paths: Sequence[str]) -> list[str]:

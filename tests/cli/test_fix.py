@@ -215,3 +215,10 @@ def test_a_number_that_names_a_block_does_not_become_an_index(splat_ls):
     splat_ls.write({"main.tf": 'resource "x_y" "200" {}\nlocals {\n  a = x_y.200.disks.0\n}\n'})
     splat_ls("fix")
     assert "x_y.200.disks" in splat_ls.read("main.tf")
+
+
+@pytest.mark.parametrize(("count", "shown"), [(5, "0.tf 1.tf 2.tf 3.tf 4.tf"), (6, "PATH...")])
+def test_the_summary_only_lists_a_few_paths(splat_ls, count, shown):
+    files = {f"{number}.tf": f"locals {{\n  a{number} = [].*.id\n}}\n" for number in range(count)}
+    splat_ls.write(files)
+    assert splat_ls(f"check {' '.join(files)}").out.endswith(f"`splat-ls fix {shown}`.\n")
