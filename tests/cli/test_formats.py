@@ -152,3 +152,11 @@ def test_json_says_who_applies_a_fix(splat_ls, value, applicability, applied_by)
     (finding,) = json.loads(splat_ls("check --format json").out)
     assert finding["fix"]["applicability"] == applicability
     assert [command for command in ("fix", "fix --unsafe") if splat_ls(f"{command} --diff").out] == applied_by
+
+
+def test_json_does_not_call_a_hint_fixable(splat_ls):
+    splat_ls.write({"main.tf": "locals {\n  a = [].*.id\n}\n", ".splat-ls.toml": 'rules.legacy-splat = "hint"'})
+    (finding,) = json.loads(splat_ls("check --format json --level hint").out)
+    assert finding["fix"]["applicability"] == "displayonly"
+    (rule,) = json.loads(splat_ls("check --format json --level hint --statistics").out)
+    assert rule["fixable_count"] == 0
