@@ -26,7 +26,11 @@ TYPO = "queues = { mail = { size = 1, encryptd = true } }\n"
 MISFIT = 'queues = { mail = { size = 1, readers = "post" } }\n'
 
 MISFITS = [
-    ("{ mail = { size = 1 }, bills = { szie = 9 } }", "szie", "`var.queues[*]` lacks `size`"),
+    (
+        "{ mail = { size = 1 }, bills = { szie = 9 } }",
+        "szie",
+        "`var.queues[*]` lacks `size`, and this key looks like a typo",
+    ),
     ('{ mail = { size = 1, readers = "a" } }', '"a"', "`var.queues[*].readers` takes a list, not a string"),
     ('{ mail = { size = "three" } }', '"three"', "`var.queues[*].size` takes a number, not a string"),
     ("{ mail = { size = 1, alarms = [{ depth = 1 }, {}] } }", "{}", "`var.queues[*].alarms[*]` lacks `depth`"),

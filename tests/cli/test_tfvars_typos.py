@@ -5,6 +5,7 @@ import pytest
 from tests.cli.test_tfvars_mistakes import MODULE, findings, underlined
 
 LACKS_SIZE = "`var.queues[*]` lacks `size`"
+TYPO = f"{LACKS_SIZE}, and this key looks like a typo"
 
 
 @pytest.mark.parametrize(
@@ -17,7 +18,7 @@ LACKS_SIZE = "`var.queues[*]` lacks `size`"
 )
 def test_what_is_underlined(splat_ls, entry, text):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": f"queues = {{ mail = {entry} }}"})
-    assert underlined(splat_ls) == [(text, LACKS_SIZE)]
+    assert underlined(splat_ls) == [(text, TYPO if text in ("szie", "Size") else LACKS_SIZE)]
 
 
 @pytest.mark.parametrize("name", ["prod.tfvars", "prod.tfvars.json"])
@@ -25,7 +26,7 @@ def test_the_advice_comes_from_the_type_and_is_never_applied(splat_ls, name):
     value = '{ "mail": { "szie": 1 } }'
     text = f'{{ "queues": {value} }}' if name.endswith("json") else f"queues = {value}"
     splat_ls.write({"main.tf": MODULE, name: text})
-    assert underlined(splat_ls) == [('"szie"', LACKS_SIZE)]
+    assert underlined(splat_ls) == [('"szie"', TYPO)]
     assert ": use `size`" in splat_ls("check --format concise").out
     assert "szie" not in splat_ls("check --format json").out
     splat_ls("fix --unsafe")
