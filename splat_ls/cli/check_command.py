@@ -20,11 +20,11 @@ from splat_ls.cli.options import FileOptions
 from splat_ls.cli.parallel import check_files
 from splat_ls.cli.problem import Problems
 from splat_ls.cli.recommended_fix import recommended_fix
-from splat_ls.cli.report import Report, echo, escape_log_commands, shown_path
+from splat_ls.cli.report import Report, shown_path
 from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
+from splat_ls.cli.terminal import Line, echo, escaped
 from splat_ls.cli.var_files import warn_of_missing_var_files
 from splat_ls.lint.settings import Severity
-from splat_ls.text.markup import visible
 
 
 class CheckOptions(FileOptions, kw_only=True):
@@ -78,8 +78,7 @@ def check_command(options: CheckOptions) -> int:
     if last_line:
         last_line = " ".join([last_line, *coverage.gaps()])
 
-    if lines := list(_formatted(reports, linter.problems, options)):
-        echo("\n".join(lines))
+    echo(*_formatted(reports, linter.problems, options))
     linter.problems.print()
     if files and last_line:
         echo(last_line, err=options.output_format not in ("full", "concise"))
@@ -120,12 +119,12 @@ def _apply_baseline(
         write_baseline(baseline, reports, files, linter)
     except (OSError, ValueError) as error:
         cause = error.strerror if isinstance(error, OSError) else error
-        message = escape_log_commands(visible(f"{baseline}: {cause}."))
+        message = escaped(f"{baseline}: {cause}.")
         raise click.BadParameter(message, param_hint="--baseline") from error
     return [], f"Wrote {counted(len(reports), 'finding')} to {shown_path(baseline)}."
 
 
-def _formatted(reports: Sequence[Report], problems: Problems, options: CheckOptions) -> Iterable[str]:
+def _formatted(reports: Sequence[Report], problems: Problems, options: CheckOptions) -> Iterable[Line]:
     if options.only_count:
         return json_statistics(reports) if options.output_format == "json" else statistics(reports)
     if options.output_format == "sarif":

@@ -17,9 +17,9 @@ from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.patch import patches
 from splat_ls.cli.problem import Problems
-from splat_ls.cli.report import Report, echo
+from splat_ls.cli.report import Report
 from splat_ls.cli.targets import STDIN, Expansion, find_files, given_paths
-from splat_ls.text.markup import visible
+from splat_ls.cli.terminal import echo
 from splat_ls.workspace.files import encode_text, read_text
 
 
@@ -58,7 +58,7 @@ def fix_command(options: FixOptions) -> int:
         lines = [*concise(left), _outcome(changes, linter.problems, options)]
         if left:
             lines.append(_remainder(left, options))
-        echo("\n".join(lines), err=options.diff or is_stdin)
+        echo(*lines, err=options.diff or is_stdin)
 
     if linter.problems.errors:
         return 2
@@ -81,7 +81,7 @@ def _print_patch(changes: Mapping[str, Change]) -> None:
         patch = "".join(char if char.isprintable() or char in "\n\t" else "\ufffd" for char in patch)
     click.echo(encode_text(patch), nl=False)
     if folder != os.getcwd():
-        echo(f"Some files are outside the current folder, so apply the patch in {visible(folder)}.", err=True)
+        echo(f"Some files are outside the current folder, so apply the patch in {folder}.", err=True)
 
 
 def _write(changes: Mapping[str, Change], problems: Problems) -> set[str]:
@@ -96,7 +96,7 @@ def _write(changes: Mapping[str, Change], problems: Problems) -> set[str]:
                 failed.add(path)
     except Interrupted:
         done = [change for path, change in changes.items() if read_text(path) == change.new]
-        click.echo(f"Interrupted after fixing {_total(done)}.", err=True)
+        echo(f"Interrupted after fixing {_total(done)}.", err=True)
         raise
     return failed
 

@@ -160,3 +160,11 @@ def test_json_does_not_call_a_hint_fixable(splat_ls):
     assert finding["fix"]["applicability"] == "displayonly"
     (rule,) = json.loads(splat_ls("check --format json --level hint --statistics").out)
     assert rule["fixable_count"] == 0
+
+
+@pytest.mark.parametrize("output_format", ["full", "concise", "json", "sarif", "github", "gitlab"])
+def test_notes_and_the_summary_are_escaped(splat_ls, output_format):
+    text = 'output "\x1b[35m" { value = [].*.id }\n' * 2
+    ran = splat_ls(f"check --color always --format {output_format} --stdin-filename '\x1b[35m.tf'", stdin=text)
+    assert "duplicate-name" in ran.out
+    assert "\x1b[35m" not in ran.out + ran.err

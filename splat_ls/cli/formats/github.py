@@ -12,7 +12,6 @@ from click import format_filename
 
 from splat_ls.cli.report import Report, repository
 from splat_ls.lint.settings import Severity
-from splat_ls.text.markup import visible
 from splat_ls.workspace.patterns import relative_path
 
 _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
@@ -29,7 +28,7 @@ def github(reports: Sequence[Report]) -> Iterator[str]:
         region = report.region
         start = region.start
         end = region.end
-        path = visible(_escaped(format_filename(relative_path(report.path, folder))))
+        path = _escaped(format_filename(relative_path(report.path, folder)))
         path = path.replace(":", "%3A").replace(",", "%2C")
         # GitHub only allows columns if the annotation starts and ends on the same line.
         columns = f",col={start.column},endColumn={end.column}" if start.line == end.line else ""

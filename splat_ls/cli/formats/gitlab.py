@@ -27,4 +27,4 @@ def gitlab(reports: Sequence[Report]) -> Iterator[str]:
         }
         for report, fingerprint in zip(reports, fingerprints(reports, repository()), strict=True)
     ]
-    yield json.dumps(issues, indent=2)
+    yield from json.dumps(issues, indent=2).split("\n")

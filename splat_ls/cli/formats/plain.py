@@ -7,44 +7,43 @@ from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 from unicodedata import combining, east_asian_width
 
-from click import style
-
-from splat_ls.cli.report import BYTE_ORDER_MARK, Report, escape_log_commands
+from splat_ls.cli.report import BYTE_ORDER_MARK, Report
+from splat_ls.cli.terminal import Line, Styled, escaped
 from splat_ls.lint.settings import Severity
 from splat_ls.sources.file_names import module_folder
-from splat_ls.text.markup import visible
 
 _COLOURS: Final = {"error": "red", "warning": "yellow", "information": "blue", "hint": "cyan"}
+_HELP: Final = Styled("help", "green")
 _MAX_WIDTH: Final = 120
 """How much of a source line is shown."""
 
 
-def full(reports: Sequence[Report]) -> Iterator[str]:
+def full(reports: Sequence[Report]) -> Iterator[Line]:
     """Yields each finding with its source line, its fix, and the related declaration."""
     for report in reports:
         finding = report.finding
         number = report.region.start.line
         gutter = " " * len(str(number))
-        yield f"{_head(report)}: {style(visible(finding.message), bold=True)}"
+        yield *_head(report), Styled(finding.message, bold=True)
         if not finding.place_in_type:
             line, carets = _excerpt(report)
             yield f"{gutter} |"
             yield f"{number} | {line}"
-            yield f"{gutter} | {style(carets, fg=_COLOURS[finding.severity.value])}"
+            yield f"{gutter} | ", Styled(carets, _COLOURS[finding.severity.value])
         # If there's no best fix, show two fixes, because the author has to choose.
         shown_fixes = 1 if finding.best_fix else 2
         for fix in finding.fixes[:shown_fixes]:
-            yield f"{gutter} = {style('help', fg='green')}: {visible(fix.title)}"
+            yield f"{gutter} = ", _HELP, f": {fix.title}"
         for note in report.notes:
             yield f"{gutter} = note: {note.words} at {note.region}"
             if finding.help_in_module and note is report.notes[0]:
-                yield f"{gutter} = {style('help', fg='green')}: There, use {visible(finding.help_in_module)}"
+                yield f"{gutter} = ", _HELP, f": There, use {finding.help_in_module}"
         yield ""
 
 
-def concise(reports: Sequence[Report]) -> Iterator[str]:
+def concise(reports: Sequence[Report]) -> Iterator[Line]:
     for report in reports:
-        yield f"{_head(report)}: {report.message}"
+        yield *_head(report), report.message
 
 
 def statistics(reports: Sequence[Report]) -> Iterator[str]:
@@ -103,10 +102,10 @@ def counted(number: int, noun: str) -> str:
     return f"{number:,} {noun}{'' if number == 1 else 's'}"
 
 
-def _head(report: Report) -> str:
+def _head(report: Report) -> tuple[str | Styled, ...]:
     severity = report.finding.severity
-    label = style(f"{severity.value}[{report.finding.code}]", fg=_COLOURS[severity.value], bold=True)
-    return f"{style(str(report.region), bold=True)}: {label}"
+    label = Styled(f"{severity.value}[{report.finding.code}]", _COLOURS[severity.value], bold=True)
+    return Styled(str(report.region), bold=True), ": ", label, ": "
 
 
 def _excerpt(report: Report) -> tuple[str, str]:
@@ -134,7 +133,7 @@ def _excerpt(report: Report) -> tuple[str, str]:
 def _width(text: str) -> int:
     """Returns how many columns a text takes once it's printed."""
     width = 0
-    for character in escape_log_commands(text):
+    for character in escaped(text):
         if not combining(character):
             width += 2 if east_asian_width(character) in ("W", "F") else 1
     return width

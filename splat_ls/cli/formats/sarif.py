@@ -52,7 +52,7 @@ def sarif(reports: Sequence[Report], problems: Problems) -> Iterator[str]:
         "columnKind": "unicodeCodePoints",
         "results": results,
     }
-    yield json.dumps({"$schema": _SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2)
+    yield from json.dumps({"$schema": _SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2).split("\n")
 
 
 def _rule(rule: Rule) -> dict[str, Any]:
