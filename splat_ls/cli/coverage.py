@@ -2,13 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
+from typing import Final
 
 from splat_ls.cli.formats.plain import counted
+from splat_ls.cli.report import shown_path
+from splat_ls.intent.corrections import may_be_generated
+from splat_ls.lint.checker import comments_in
+from splat_ls.lint.settings import Settings
 from splat_ls.module.module import MAX_NESTED_CALLS, Module
+from splat_ls.rules import RULES
+from splat_ls.rules.unknown_name import UnknownName
+from splat_ls.semantic.undeclared import Undeclared, may_have_undeclared, undeclared_references
 from splat_ls.sources.data_tree import is_unreadable
 from splat_ls.sources.file_names import module_folder
-from splat_ls.workspace.call_graph import uninstalled_sources
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Offset
+from splat_ls.workspace.call_graph import missing_folders, uninstalled_sources
+from splat_ls.workspace.workspace import Workspace
+
+_MAX_LISTED: Final = 3
 
 
 class Coverage:
@@ -24,24 +37,40 @@ class Coverage:
 
         `extend` needn't merge this set, because it's only filled in the `Coverage` of the whole run.
         """
+        self._incomplete: set[str] = set()  # The folders with undeclared names that `unknown-name` passes over.
+        self._missing: set[str] = set()  # The folders that a local `source` names, but that hold no module.
         self._too_large: set[str] = set()  # The folders of the called modules with too many nested calls.
         self._uninstalled: set[str] = set()  # The `source` of each called module that isn't installed.
 
-    def add(self, module: Module) -> None:
+    def add(self, module: Module, workspace: Workspace) -> None:
         environments = module.sources.environments.checked_files
         self.environments.update(file.path for file in environments if not is_unreadable(file.tree))
         self.unread.update(file.path for file in module.sources.environments.files if file not in environments)
         self._uninstalled.update(uninstalled_sources(module))
+        self._missing.update(missing_folders(workspace, module))
         for child in module.sources.children.values():
             folders = set(map(module_folder, child.files))
             self.called |= folders
             if child.has_too_many_calls:
                 self._too_large |= folders
 
+    def add_unreported_names(self, path: str, module: Module, settings: Settings) -> None:
+        """Records a file's folder if `unknown-name` would report more in the file, were the folder a whole module."""
+        if not settings.rules.get(UnknownName.code, UnknownName.severity).reaches(settings.level):
+            return
+        completeness = module.sources.completeness
+        if completeness.is_whole or completeness.is_snippet:
+            return
+        tree = module.sources.index.trees.get(path)
+        if tree and _unreported_names(tree, module):
+            self._incomplete.add(module_folder(path))
+
     def extend(self, other: Coverage) -> None:
         self.environments |= other.environments
         self.called |= other.called
         self.unread |= other.unread
+        self._incomplete |= other._incomplete
+        self._missing |= other._missing
         self._too_large |= other._too_large
         self._uninstalled |= other._uninstalled
 
@@ -49,6 +78,12 @@ class Coverage:
         """Yields a sentence for each reason why some files or called modules weren't checked in full."""
         if self.unread:
             yield f"{counted(len(self.unread), 'file')} couldn't be read in full."
+        if self._incomplete:
+            folders = _listed(self._incomplete, "folder")
+            yield f"Undeclared names in {folders} aren't reported: see `splat-ls explain unknown-name`."
+        if self._missing:
+            verb = "doesn't" if len(self._missing) == 1 else "don't"
+            yield f"{_listed(self._missing, 'local module')} {verb} exist."
         if len(self.without_module) == 1:
             yield "1 tfvars file belongs to no module: check it with `--var-file`."
         elif self.without_module:
@@ -60,3 +95,33 @@ class Coverage:
             yield "1 called module isn't installed: run `init` to check how it's used."
         elif self._uninstalled:
             yield f"{len(self._uninstalled):,} called modules aren't installed: run `init` to check how they're used."
+
+
+def _unreported_names(tree: Tree, module: Module) -> set[str]:
+    """Returns the names in a file that only a generated file can declare, except those that a comment ignores."""
+    comments = comments_in(tree, RULES)
+    names = set()
+    ignored = set()
+    for start, undeclared in _undeclared_in(tree, module):
+        offsets = start + undeclared.span(1).start, start + undeclared.attribute.placed.start
+        if comments.hides(UnknownName.code, offsets):
+            ignored.add(undeclared.written)
+        elif may_be_generated(undeclared) and not module.sources.completeness.may_hide(undeclared.names[-1]):
+            names.add(undeclared.written)
+    return names - ignored
+
+
+def _undeclared_in(tree: Tree, module: Module) -> Iterator[tuple[Offset, Undeclared]]:
+    """Yields each undeclared reference in a file, after the start of its section."""
+    for section, start in tree.start_of.items():
+        if section.block and may_have_undeclared(section.block, module):
+            for placed in section.attributes():
+                yield from ((start, undeclared) for undeclared in undeclared_references(placed, module))
+
+
+def _listed(folders: Collection[str], noun: str) -> str:
+    """Counts folders, and names the first few: "5 folders (`a`, `b`, `c`, …)"."""
+    names = [f"`{shown_path(folder)}`" for folder in sorted(folders)[:_MAX_LISTED]]
+    if len(folders) > _MAX_LISTED:
+        names.append("…")
+    return f"{counted(len(folders), noun)} ({', '.join(names)})"

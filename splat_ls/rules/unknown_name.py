@@ -31,16 +31,13 @@ class UnknownName(Rule):
         value = aws_ami.base[*].id          # data.aws_ami.base
         value = [for o in var.list : p.id]  # o
 
-    Every undeclared name is reported if the folder has a `terraform` block, unless it only has override files.
+    Every undeclared name is reported if the folder has a `terraform` block, even an empty one, and not just overrides.
     In other folders, a tool such as Terragrunt may add files before a plan. There, the rule only reports evident typos,
     forgotten prefixes and most unknown words in loops. The same goes for standard input and untitled documents.
-
-    To have all names in a folder checked, add `terraform {}` to it. If a tool copies declarations into a folder that
-    has such a block, put `rules.unknown-name = "off"` in a `.splat-ls.toml` there. Only the closest such file applies.
+    If files are copied into a folder with such a block, put `rules.unknown-name = "off"` in a `.splat-ls.toml` there.
 
     A name is reported once in each file, and not while broken code may hide its declaration. A function is only
-    reported if it's one typo away from a built-in one. Test files aren't checked, and nor is a `provider` block that
-    no resource or data source in the folder uses.
+    reported if it's one typo away from a built-in one. Test files and providers that no resource uses aren't checked.
 
     `fix` changes nothing, even with `--unsafe`. Editors offer the correction.
     """

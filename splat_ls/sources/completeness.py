@@ -23,7 +23,7 @@ class Completeness:
 
     def __init__(self, index: ModuleIndex, *, is_snippet: bool) -> None:
         self._index = index
-        self._is_snippet = is_snippet
+        self.is_snippet = is_snippet
         self._trees = [tree for path, tree in index.trees.items() if is_module_file(path)]
         self._blocks = [section.block for tree in self._trees for section in tree.sections if section.block]
 
@@ -34,7 +34,7 @@ class Completeness:
         A folder without a `terraform` block is assumed to be incomplete. A tool probably generates that block, and may
         generate declarations too. In 79 public repositories, this heuristic reduced the false findings from 1,906 to 2.
         """
-        if self._is_snippet or not any(block.type == "terraform" for block in self._blocks):
+        if self.is_snippet or not any(block.type == "terraform" for block in self._blocks):
             return False
         # A folder with nothing but override files is meant to be copied into a module.
         return not all(is_override(path) for path in self._index.trees if is_module_file(path))

@@ -17,10 +17,10 @@ from splat_ls.cli.app import cli
 from splat_ls.cli.targets import read_paths
 from tests.cli.conftest import CommandLine
 
-NETWORK = 'resource "aws_subnet" "private" {\n  for_each = var.subnets\n}\n'
+NETWORK = 'resource "aws_subnet" "private" {\n  for_each = var.subnets\n}\nvariable "subnets" {}\n'
 IDS = 'output "ids" {\n  value = aws_subnet.private[*].id\n}\n'
-OLD = "locals {\n  ids = var.hosts.*.id\n}\n"
-NEW = "locals {\n  ids = var.hosts[*].id\n}\n"
+OLD = 'locals {\n  ids = var.hosts.*.id\n}\nvariable "hosts" {}\n'
+NEW = 'locals {\n  ids = var.hosts[*].id\n}\nvariable "hosts" {}\n'
 OLD_FINDING = "old.tf:2:9: information[legacy-splat]: Legacy splat syntax: use `var.hosts[*].id`\n"
 ONE = "1 finding in 1 file. It can be fixed with `splat-ls fix`.\n"
 

@@ -122,7 +122,7 @@ def test_fix_does_what_check_announces(splat_ls: CommandLine, rule: Rule) -> Non
     splat_ls.write({"main.tf": rule.examples})
     summary = splat_ls("check").out.split("\n")[-2]
     safe, unsafe = (fixed_by(splat_ls, options) for options in ("", "--unsafe"))
-    summary = re.split(" If a tfvars file| 1 called module| 1 file couldn", summary)[0]
+    summary = re.split(" If a tfvars file| 1 called module| 1 file couldn| Undeclared| . local module", summary)[0]
     assert summary.split(". ")[1:] == announced(safe, unsafe, int(summary.split()[0].replace("No", "0")))
 
 

@@ -95,6 +95,35 @@ def test_more_undeclared_variables_hide_no_finding_and_no_advice(splat_ls, count
     assert found(splat_ls, text) == [*expected, "`var.web_hosts` isn't declared: use `var.hosts`"]
 
 
+def test_the_summary_admits_the_names_that_it_passes_over(splat_ls):
+    splat_ls.write({f"m{number:02}/main.tf": reading("var.account") for number in range(100)})
+    ran = splat_ls("check --jobs 2")
+    assert ran.status == 0
+    assert ran.out == (
+        "No findings in 100 files. Undeclared names in 100 folders (`m00`, `m01`, `m02`, …) aren't reported: "
+        "see `splat-ls explain unknown-name`.\n"
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments", "is_admitted"),
+    [
+        (reading("[var.hsots, var.account]"), "", True),
+        (reading("var.hsots"), "", False),
+        (WHOLE + reading("var.account"), "", False),
+        (reading("var.account"), "--ignore unknown-name", False),
+        (reading("var.account"), "--select legacy-splat", False),
+        (reading("var.account") + reading("var.account # splat-ls: ignore[unknown-name]", "b"), "", False),
+        (reading("var.account") + 'variable "account"\n', "", False),
+        ("#- b.tf\n" + reading("var.account"), "", True),
+        ("#- b.tf\n" + reading("var.account"), "--exclude b.tf", False),
+    ],
+)
+def test_the_summary_only_admits_what_a_whole_folder_would_add(splat_ls, text, arguments, is_admitted):
+    splat_ls.write(files_of(DECLARATIONS + text))
+    assert ("Undeclared names in 1 folder" in splat_ls(f"check {arguments}").out) == is_admitted
+
+
 def test_a_folder_of_override_files_is_not_whole(splat_ls):
     splat_ls.write({"ci_override.tf": WHOLE + reading("var.account"), "terraform.tfvars": ""})
     assert splat_ls("check").status == 0

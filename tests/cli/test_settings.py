@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-OLD = "locals {\n  ids = var.hosts.*.id\n}\n"
+OLD = 'locals {\n  ids = var.hosts.*.id\n}\nvariable "hosts" {}\n'
 FILES = dict.fromkeys(("a.tf", "net/a.tf", "net/vendor/a.tf", "vendor/a.tf"), OLD)
 
 

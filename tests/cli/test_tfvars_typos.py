@@ -9,16 +9,16 @@ TYPO = f"{LACKS_SIZE}, and this key looks like a typo"
 
 
 @pytest.mark.parametrize(
-    ("entry", "text"),
+    ("entry", "text", "message"),
     [
-        ("{ owner = 1, szie = 1 }", "szie"),
-        ("({ Size = null })", "Size"),
-        ("{ encryptd = true }", "{ encryptd = true }"),
+        ("{ owner = 1, szie = 1 }", "szie", TYPO),
+        ("({ Size = null })", "Size", TYPO),
+        ("{ encryptd = true }", "{ encryptd = true }", LACKS_SIZE),
     ],
 )
-def test_what_is_underlined(splat_ls, entry, text):
+def test_what_is_underlined(splat_ls, entry, text, message):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": f"queues = {{ mail = {entry} }}"})
-    assert underlined(splat_ls) == [(text, TYPO if text in ("szie", "Size") else LACKS_SIZE)]
+    assert underlined(splat_ls) == [(text, message)]
 
 
 @pytest.mark.parametrize("name", ["prod.tfvars", "prod.tfvars.json"])

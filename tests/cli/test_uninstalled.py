@@ -1,4 +1,4 @@
-"""The summary says how many called modules aren't installed."""
+"""The summary says how many called modules aren't installed, or don't exist."""
 
 import json
 
@@ -6,6 +6,7 @@ import pytest
 
 ONE = "1 called module isn't installed: run `init` to check how it's used.\n"
 TWO = "2 called modules aren't installed: run `init` to check how they're used.\n"
+MISSING = "1 local module (`missing`) doesn't exist.\n"
 RECORD = {"Key": "net", "Source": "registry.terraform.io/org/net/aws", "Version": "1.0.0", "Dir": ".terraform/net"}
 INSTALLED = {".terraform/modules/modules.json": json.dumps({"Modules": [RECORD]}), ".terraform/net/main.tf": ""}
 
@@ -27,7 +28,11 @@ NET = call("net", "org/net/aws")
         ({"main.tf": call("net", "org/net/aws", "2.0.0"), **INSTALLED}, ONE),
         ({"main.tf": NET, **INSTALLED, ".terraform/net/main.tf": call("db", "org/db/aws")}, ONE),
         ({"main.tf": NET, **INSTALLED}, None),
-        ({"main.tf": call("app", "./missing")}, None),
+        ({"main.tf": call("app", "./missing")}, MISSING),
+        ({"main.tf": call("app", "./missing"), "missing/README.md": ""}, MISSING),
+        ({"main.tf": call("app", "./app"), "app/main.tf": call("a", "../missing") + call("b", "../missing/")}, MISSING),
+        ({"main.tf": call("a", "./a") + call("b", "./b")}, "2 local modules (`a`, `b`) don't exist.\n"),
+        ({"main.tf": call("itself", "./")}, None),
         ({"main.tf": "", "other/main.tf": NET}, None),
     ],
 )
