@@ -13,6 +13,7 @@ import click
 from splat_ls.cli.expression import Snippet
 from splat_ls.cli.linter import CODES
 from splat_ls.cli.report import shown_path
+from splat_ls.cli.terminal import echo
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import as_clause
 from splat_ls.fixes.replace import replace_node
@@ -33,7 +34,6 @@ from splat_ls.semantic.references import leading_address
 from splat_ls.semantic.splats import splats
 from splat_ls.splat.render import one_line
 from splat_ls.syntax.nodes import For, Traversal, Variable
-from splat_ls.text.markup import visible
 from splat_ls.value.outline import enclosed, lay_out
 from splat_ls.value.shown import Detail, may_show, value_outline
 from splat_ls.value.value import Nullness, Tristate, Value
@@ -59,20 +59,20 @@ def explain_command(*, subject: str, examples: bool, path: str, var_files: tuple
     code = current_code(subject.strip().lower())
     if rule := next((rule for rule in RULES if rule.code == code), None):
         if code != subject.strip().lower():
-            click.echo(f"`{subject}` is now called `{code}`.", err=True)
+            echo(f"`{subject}` is now called `{code}`.", err=True)
         click.echo("\n".join(_page(rule, examples=examples)))
         return 0
     snippet = Snippet(subject, path, var_files=var_files)
     # Treat a single word as a mistyped rule code, because a bare name has no value in Terraform.
     if isinstance(snippet.context.node, Variable):
-        click.echo(f"There's no rule `{subject}`.{did_you_mean(subject, CODES)}", err=True)
+        echo(f"There's no rule `{subject}`.{did_you_mean(subject, CODES)}", err=True)
         return 1
     snippet.problems.print()
     findings = check_once(snippet.tree, snippet.module, Settings(), RULES)
     explanation = explain_expression(snippet.context) or Explanation()
     result = _result(Plans(snippet.context, budget=sys.maxsize), findings, has_var_file=bool(var_files))
     for line in (*_meaning(snippet, explanation), *result, *_undeclared(snippet, findings), *map(_report, findings)):
-        click.echo(visible(line))
+        echo(line)
     return 0
 
 
@@ -221,7 +221,7 @@ def _facts(value: Value) -> str:
         return "sensitive" if value.sensitive is Tristate.YES else "may be sensitive"
     facts = [_why_not_shown(value)]
     if value.names is not None and value.is_map:
-        facts.append(f"has {', '.join(f'`{visible(name)}`' for name in value.names[:10])}")
+        facts.append(f"has {', '.join(f'`{name}`' for name in value.names[:10])}")
     elif value.length is not None:
         facts.append("has 1 element" if value.length == 1 else f"has {value.length} elements")
     if value.null is not Nullness.NEVER and not value.is_wholly_known:

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import click
-
 from splat_ls.cli.coverage import Coverage
-from splat_ls.cli.report import echo, shown_path
+from splat_ls.cli.report import shown_path
+from splat_ls.cli.terminal import Styled, echo
 from splat_ls.text.markup import visible
 from splat_ls.text.record import Record
 
@@ -66,4 +65,4 @@ class Problems:
     def print(self) -> None:
         for level, problem in self.by_level():
             colour = "red" if level == "error" else "yellow"
-            echo(f"{click.style(level, fg=colour)}: {problem}", err=True)
+            echo((Styled(level, colour), f": {problem}"), err=True)
