@@ -9,6 +9,7 @@ import pytest
 from tests.cli.conftest import CommandLine
 
 OLD = "locals {\n  ids = var.hosts.*.id\n}\n"
+HOSTS = 'variable "hosts" {}\n'
 UPDATE = "check --baseline old.json --update-baseline"
 
 
@@ -18,10 +19,10 @@ def entries(splat_ls):
 
 
 def test_baseline(splat_ls: CommandLine) -> None:
-    splat_ls.write({"a.tf": OLD})
+    splat_ls.write({"a.tf": OLD + HOSTS})
     ran = splat_ls("check --baseline old.json")
     assert (ran.status, ran.out) == (0, "Wrote 1 finding to old.json.\n")
-    splat_ls.write({"a.tf": "\n\n" + OLD.replace("  ids = ", "  ids  =  ")})
+    splat_ls.write({"a.tf": "\n\n" + OLD.replace("  ids = ", "  ids  =  ") + HOSTS})
     assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
     splat_ls.write({"a.tf": OLD + OLD})
     assert splat_ls("check --baseline old.json --format concise --ignore duplicate-name").out.startswith("a.tf:5:9: ")
@@ -36,7 +37,7 @@ def test_a_baseline_drops_deleted_files(splat_ls):
 
 
 def test_a_baseline_with_a_byte_order_mark(splat_ls):
-    splat_ls.write({"a.tf": OLD})
+    splat_ls.write({"a.tf": OLD + HOSTS})
     splat_ls("check --baseline old.json")
     splat_ls.write({"old.json": "\ufeff" + splat_ls.read("old.json")})
     assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"

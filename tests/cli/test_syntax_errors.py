@@ -91,7 +91,7 @@ def test_a_file_with_a_repeated_argument_is_read_in_full(splat_ls):
 @pytest.mark.parametrize("file", ["variables.tf", "net/main.tf"])
 @pytest.mark.parametrize("declaration", [BROKEN, 'variable "a" {\n  type = list(object({ id = string })\n}\n'])
 def test_a_partial_check_names_a_broken_declaration(splat_ls, file, declaration):
-    splat_ls.write({"main.tf": 'module "net" { source = "./net" }', file: declaration})
+    splat_ls.write({"main.tf": 'module "net" { source = "./net" }', "net/main.tf": "", file: declaration})
     ran = splat_ls("check main.tf")
     assert (ran.status, ran.err) == (0, f"warning: {file}:2: Can't parse this value\n")
     assert ran.out.endswith(UNREAD)
