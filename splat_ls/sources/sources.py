@@ -32,8 +32,10 @@ def presence_dependency(address: str) -> str:
 
 
 class _HasSources(Protocol):
+    """A called module. Reading it records nothing, because `Module.child` records the dependency on all of it."""
+
     @property
-    def sources(self) -> Sources[_HasSources]: ...
+    def untracked_sources(self) -> Sources[_HasSources]: ...
 
 
 M_co = TypeVar("M_co", bound=_HasSources, covariant=True)
@@ -123,7 +125,7 @@ class Sources(Generic[M_co]):
             if sources not in seen:
                 seen.add(sources)
                 trees |= sources.index.trees
-                waiting += [callee.sources for callee in sources._callees.values()]
+                waiting += [callee.untracked_sources for callee in sources._callees.values()]
         return trees
 
     @property
@@ -142,7 +144,8 @@ class Sources(Generic[M_co]):
         return {
             name: callee
             for name, callee in self._callees.items()
-            if own_files.isdisjoint(callee.sources.revision) and not callee.sources.index.may_declare_more
+            if own_files.isdisjoint(callee.untracked_sources.revision)
+            and not callee.untracked_sources.index.may_declare_more
         }
 
     def edited(self, files: Files) -> Sources[M_co]:
@@ -177,6 +180,6 @@ class Sources(Generic[M_co]):
         if "children" not in vars(older):
             # `older` never loaded its child modules, so no result depends on them.
             return []
-        new = {name: child.sources.interface for name, child in self.children.items()}
-        old = {name: child.sources.interface for name, child in older.children.items()}
+        new = {name: child.untracked_sources.interface for name, child in self.children.items()}
+        old = {name: child.untracked_sources.interface for name, child in older.children.items()}
         return [f"module.{name}" for name in new | old if new.get(name) != old.get(name)]
