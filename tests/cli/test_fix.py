@@ -122,7 +122,7 @@ def test_fix_does_what_check_announces(splat_ls: CommandLine, rule: Rule) -> Non
     splat_ls.write({"main.tf": rule.examples})
     summary = splat_ls("check").out.split("\n")[-2]
     safe, unsafe = (fixed_by(splat_ls, options) for options in ("", "--unsafe"))
-    summary = re.split(" If a tfvars file| 1 called module| 1 file couldn", summary)[0]
+    summary = re.split(" If a tfvars file| 1 called module| 1 file couldn| Undeclared| . local module", summary)[0]
     assert summary.split(". ")[1:] == announced(safe, unsafe, int(summary.split()[0].replace("No", "0")))
 
 
@@ -209,3 +209,16 @@ def test_a_fix_whose_finding_comes_back_is_not_written(splat_ls, monkeypatch):
     splat_ls.write({"main.tf": "locals {\n  a = [var.a, var.b.*.id]\n}\n"})
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == "locals {\n  a = [var.a, var.b[*].id]\n}\n"
+
+
+def test_a_number_that_names_a_block_does_not_become_an_index(splat_ls):
+    splat_ls.write({"main.tf": 'resource "x_y" "200" {}\nlocals {\n  a = x_y.200.disks.0\n}\n'})
+    splat_ls("fix")
+    assert "x_y.200.disks" in splat_ls.read("main.tf")
+
+
+@pytest.mark.parametrize(("count", "shown"), [(5, "0.tf 1.tf 2.tf 3.tf 4.tf"), (6, "PATH...")])
+def test_the_summary_only_lists_a_few_paths(splat_ls, count, shown):
+    files = {f"{number}.tf": f"locals {{\n  a{number} = [].*.id\n}}\n" for number in range(count)}
+    splat_ls.write(files)
+    assert splat_ls(f"check {' '.join(files)}").out.endswith(f"`splat-ls fix {shown}`.\n")

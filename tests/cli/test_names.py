@@ -87,10 +87,47 @@ def test_any_other_name_is_only_reported_in_a_whole_folder(splat_ls, value, mess
     assert found(splat_ls, WHOLE + text) == [message]
 
 
-@pytest.mark.parametrize(("count", "reported"), [(4, 4), (5, 0)])
-def test_a_folder_that_lacks_five_variables_is_not_whole(splat_ls, count, reported):
-    variables = ", ".join(f"var.v{number}" for number in range(count))
-    assert len(found(splat_ls, WHOLE + reading(f"[{variables}]"))) == reported
+@pytest.mark.parametrize("count", [4, 5, 100])
+def test_more_undeclared_variables_hide_no_finding_and_no_advice(splat_ls, count):
+    variables = [f"var.v{number}" for number in range(count)]
+    text = WHOLE + DECLARATIONS + reading(f"[{', '.join(variables)}, var.web_hosts]")
+    expected = [f"`{variable}` isn't declared" for variable in variables]
+    assert found(splat_ls, text) == [*expected, "`var.web_hosts` isn't declared: use `var.hosts`"]
+
+
+def test_the_summary_admits_the_names_that_it_passes_over(splat_ls):
+    splat_ls.write({f"m{number:02}/main.tf": reading("var.account") for number in range(100)})
+    ran = splat_ls("check --jobs 2")
+    assert ran.status == 0
+    assert ran.out == (
+        "No findings in 100 files. Undeclared names in 100 folders (`m00`, `m01`, `m02`, …) aren't reported: "
+        "see `splat-ls explain unknown-name`.\n"
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments", "is_admitted"),
+    [
+        (reading("[var.hsots, var.account]"), "", True),
+        (reading("var.hsots"), "", False),
+        (WHOLE + reading("var.account"), "", False),
+        (reading("var.account"), "--ignore unknown-name", False),
+        (reading("var.account"), "--select legacy-splat", False),
+        (reading("var.account") + reading("var.account # splat-ls: ignore[unknown-name]", "b"), "", False),
+        (reading("var.account") + 'variable "account"\n', "", False),
+        ("#- b.tf\n" + reading("var.account"), "", True),
+        ("#- b.tf\n" + reading("var.account"), "--exclude b.tf", False),
+    ],
+)
+def test_the_summary_only_admits_what_a_whole_folder_would_add(splat_ls, text, arguments, is_admitted):
+    splat_ls.write(files_of(DECLARATIONS + text))
+    assert ("Undeclared names in 1 folder" in splat_ls(f"check {arguments}").out) == is_admitted
+
+
+def test_a_folder_of_override_files_is_not_whole(splat_ls):
+    splat_ls.write({"ci_override.tf": WHOLE + reading("var.account"), "terraform.tfvars": ""})
+    assert splat_ls("check").status == 0
+    assert found(splat_ls, "locals {}\n") == ["`var.account` isn't declared"]
 
 
 @pytest.mark.parametrize("arguments", ["-", "--stdin-filename main.tf"])
@@ -109,10 +146,12 @@ def test_standard_input_is_never_whole(splat_ls, arguments):
         'resource "x_y" "a" {\n  provisioner "local-exec" {\n    when = destroy\n    command = self.id\n  }\n}',
         'resource "x_y" "a" {\n  connection {\n    host = var.account\n  }\n}',
         'resource "x_y" "a" {\n dynamic "b" {\n  for_each = [1]\n  iterator = it\n  content { c = it.key }\n }\n}',
+        'resource "x_y" "a" {\n  lifecycle {\n    action_trigger { on_failure = continue }\n  }\n}',
         'check "a" {\n  data "http" "b" {}\n  assert {\n    condition = data.http.b.id != ""\n  }\n}',
         reading('[convert(["a"], list(string)), map("a", 1), added_next_year(1), false ? flaten([]) : []]'),
         reading("var.account") + "#- override.tf\n" + reading("1"),
         reading("var.account") + '#- more.tf.json\n{"variable": {"account": {}}}',
+        'resource "aws_vpc" "a" {}\n#- a.tftest.hcl\nprovider "aws" { region = var.account }',
         '#- a.tftest.hcl\nrun "a" {\n  command = plan\n  variables {\n    b = run.setup.id\n  }\n}',
     ],
 )
@@ -127,6 +166,26 @@ def test_names_that_need_no_declaration(splat_ls, code):
 def test_broken_code_only_hides_the_names_in_it(splat_ls, broken):
     text = WHOLE + reading("[local.size, local.other]") + f"#- locals.tf\n{broken}\n"
     assert found(splat_ls, text) == ["`local.other` isn't declared"]
+
+
+@pytest.mark.parametrize(
+    ("alias", "user", "is_reported"),
+    [
+        ("", 'resource "aws_vpc" "a" {}', True),
+        ("", '#- data.tf\ndata "aws_vpc" "a" {}', True),
+        ("", 'resource "x_y" "a" { provider = aws }', True),
+        ("", 'resource "awscc_vpc" "a" {}', False),
+        ("", 'resource "aws_vpc" "a" { provider = aws.west }', False),
+        ("", 'resource "aws_vpc" "a" {}\n#- override.tf\nprovider "aws" { region = "eu" }', False),
+        ("", "resource {}\nprovider {}", False),
+        ('alias = "west"', 'resource "aws_vpc" "a" {}', False),
+        ('alias = "west"', 'resource "aws_vpc" "a" { provider = aws.west }', True),
+        ('alias = "west"', 'resource "aws_vpc" "a" { provider = aws.west[each.key] }', True),
+    ],
+)
+def test_a_provider_is_checked_if_a_resource_uses_it(splat_ls, alias, user, is_reported):
+    text = f'{WHOLE}provider "aws" {{\n  {alias}\n  region = var.region\n}}\n{user}\n'
+    assert ("`var.region` isn't declared" in found(splat_ls, text)) == is_reported
 
 
 def test_a_half_typed_line_does_not_hide_the_uses_in_its_block(splat_ls):
