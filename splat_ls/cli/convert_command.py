@@ -9,6 +9,7 @@ from typing import Final
 import click
 
 from splat_ls.cli.expression import Snippet
+from splat_ls.cli.terminal import echo
 from splat_ls.conversions.conversion import Conversion, Refusal, rewrite
 from splat_ls.conversions.conversions import full_form, legacy_form, other_forms, why_no_splat
 from splat_ls.fixes.fix import Fix
@@ -39,10 +40,9 @@ def convert_command(*, expression: str, form: str, path: str, unsafe: bool) -> i
     if text == given:
         if not result and form == "splat":
             result = list(_why_no_splat(snippet))
-        click.echo("\n".join(result) or f"Nothing here can be converted to {_FORMS[form]}.", err=True)
+        echo(*result or [f"Nothing here can be converted to {_FORMS[form]}."], err=True)
         return 1
-    for refusal in result:
-        click.echo(refusal, err=True)
+    echo(*result, err=True)
     click.echo(formatted(text) if "\n" in text else text)
     return 0
 
@@ -61,7 +61,7 @@ def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[st
         code = f"`{context.one_line_of()}`"
         match likely, rewrite(context, likely):
             case _, Refusal(reason=reason, repair=Fix() as proposed) if repair := _valid_repair(context, proposed):
-                click.echo(f"Repaired {code}. {reason}.", err=True)
+                echo(f"Repaired {code}. {reason}.", err=True)
                 return snippet.edited(repair.edits)
             case _, Refusal(reason=reason):
                 refusals.append(f"Can't convert {code}. {reason}.")
@@ -69,10 +69,10 @@ def _convert_next(snippet: Snippet, form: str, *, unsafe: bool) -> str | list[st
                 refusals.append(f"Can't convert {code}. {doubt}. Use `--unsafe` to convert it anyway.")
             case Conversion() as conversion, Fix() as fix:
                 if caveat := conversion.caveat(f"`{fix.replacement}`"):
-                    click.echo(f"{caveat}.", err=True)
+                    echo(f"{caveat}.", err=True)
                 for other in others:
                     if isinstance(other, Conversion):
-                        click.echo(f"Use `{one_line(other.code)}` {other.condition}.", err=True)
+                        echo(f"Use `{one_line(other.code)}` {other.condition}.", err=True)
                 return snippet.edited(fix.edits)
     return refusals
 

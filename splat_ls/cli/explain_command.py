@@ -13,9 +13,9 @@ import click
 from splat_ls.cli.expression import Snippet
 from splat_ls.cli.linter import CODES
 from splat_ls.cli.report import shown_path
+from splat_ls.cli.terminal import echo
 from splat_ls.conversions.conversion import Conversion
 from splat_ls.conversions.conversions import other_forms
-from splat_ls.cli.terminal import echo
 from splat_ls.failures.messages import describe
 from splat_ls.failures.phrases import as_clause
 from splat_ls.fixes.replace import replace_node

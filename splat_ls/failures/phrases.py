@@ -7,22 +7,34 @@ from typing import Final
 
 from splat_ls.semantic.context import NodeContext
 from splat_ls.splat.render import one_line
+from splat_ls.syntax.nodes import Call, For, Object, Parentheses, Tuple
+from splat_ls.syntax.parser import parse_expression
 from splat_ls.text.markup import code_span
 
 _MAX_CODE: Final = 40
+_MAX_START: Final = 14
 
 
 def as_code(text: str) -> str:
-    """Formats code for a sentence, on one line and in backticks. Long code is cut at the start."""
+    """Formats code for a sentence, on one line and in backticks.
+
+    Long code keeps its start, so that it's recognizable: `merge(…)`, `[for …]`, `module…subnets[0].id`.
+    """
     text = one_line(text)
     if len(text) <= _MAX_CODE:
         return code_span(text)
-    earliest = len(text) + 1 - _MAX_CODE
-    for offset in range(earliest, len(text)):
-        starts_word = text[offset].isalpha() and text[offset - 1] in ' .(["_-'
-        if starts_word:
-            return code_span(f"…{text[offset:]}")
-    return code_span(f"…{text[earliest:]}")
+    match parse_expression(text):
+        case Call(name=name):
+            return code_span(f"{name}(…)")
+        case For(braces=braces):
+            return "`{ for … }`" if braces else "`[for …]`"
+        case Object() | Tuple() | Parentheses():
+            return code_span(f"{text[0]}…{text[-1]}")
+    word_starts = [at for at in range(1, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["_-']
+    head = max((at for at in word_starts if at <= _MAX_START), default=_MAX_START)
+    earliest = len(text) + 1 + head - _MAX_CODE
+    tail = next((at for at in word_starts if at >= earliest), earliest)
+    return code_span(f"{text[:head].rstrip('._-')}…{text[tail:]}")
 
 
 def short_code(text: str) -> str | None:

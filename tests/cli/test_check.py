@@ -38,7 +38,7 @@ old.tf:2:9: information[legacy-splat]: Legacy splat syntax
   |         ^^^^^^^^^^^^^^
   = help: Use `var.hosts[*].id`
 
-net/outputs.tf:2:11: warning[map-splat]: `aws_subnet.private` uses `for_each`, so it's a map, not a list
+net/outputs.tf:2:11: error[map-splat]: `aws_subnet.private` uses `for_each`, so it's a map, not a list
   |
 2 |   value = aws_subnet.private[*].id
   |           ^^^^^^^^^^^^^^^^^^^^^^^^

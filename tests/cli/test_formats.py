@@ -30,7 +30,7 @@ def report(splat_ls: CommandLine) -> Any:
 def test_json_is_like_that_of_ruff(report: Any, splat_ls: CommandLine) -> None:
     first, second, _ = report("json")
     assert first["filename"] == str(splat_ls.folder / "net/a b.tf")
-    assert (first["code"], first["severity"]) == ("map-splat", "warning")
+    assert (first["code"], first["severity"]) == ("map-splat", "error")
     assert (first["location"], first["end_location"]) == ({"row": 6, "column": 9}, {"row": 6, "column": 33})
     assert second["fix"] == {
         "applicability": "safe",
@@ -43,7 +43,7 @@ def test_github(splat_ls: CommandLine) -> None:
     splat_ls.write(FILES)
     first = splat_ls("check --format github").out.split("\n")[0]
     place, message = "file=net/a b.tf,line=6,endLine=6,col=9,endColumn=33", f"net/a b.tf:6:9: map-splat: {MESSAGE}"
-    assert first == f"::warning title=map-splat,{place}::{message}"
+    assert first == f"::error title=map-splat,{place}::{message}"
 
 
 def test_gitlab(report: Any) -> None:
@@ -52,7 +52,7 @@ def test_gitlab(report: Any) -> None:
     assert first == {
         "description": MESSAGE,
         "check_name": "map-splat",
-        "severity": "major",
+        "severity": "critical",
         "location": {"path": "net/a b.tf", "lines": {"begin": 6}},
     }
 
@@ -65,7 +65,7 @@ def test_sarif(report: Any) -> None:
     assert [rule["id"] for rule in driver["rules"]] == [rule.code for rule in RULES]
     assert all(rule["fullDescription"]["text"] and rule["help"]["text"] for rule in driver["rules"])
     first = run["results"][0]
-    assert (first["ruleId"], first["level"], first["message"]) == ("map-splat", "warning", {"text": MESSAGE})
+    assert (first["ruleId"], first["level"], first["message"]) == ("map-splat", "error", {"text": MESSAGE})
     place, origin = (each["physicalLocation"] for each in (*first["locations"], *first["relatedLocations"]))
     assert place == {
         "artifactLocation": {"uri": "net/a%20b.tf"},
@@ -168,3 +168,11 @@ def test_notes_and_the_summary_are_escaped(splat_ls, output_format):
     ran = splat_ls(f"check --color always --format {output_format} --stdin-filename '\x1b[35m.tf'", stdin=text)
     assert "duplicate-name" in ran.out
     assert "\x1b[35m" not in ran.out + ran.err
+
+
+@pytest.mark.parametrize("output_format", ["full", "concise"])
+def test_a_new_spelling_of_wrong_code_is_not_recommended(splat_ls, output_format):
+    splat_ls.write({"main.tf": "locals {\n  hosts = [{ name = 1 }]\n  a = local.hosts.*.zone\n}\n"})
+    out = splat_ls(f"check --format {output_format}").out
+    assert "Legacy splat syntax" in out
+    assert "[*].zone" not in out

@@ -99,7 +99,7 @@ def test_applied(code, advice):
         (local('split(",", join(",", aws_vpc.site[*].id))[0]'), "values(aws_vpc.site)[*].id"),
         (local("coalesce(aws_vpc.site[*].id...)"), "values(aws_vpc.site)[*].id"),
         (instance("count = 3", "security_groups = [aws_subnet.b.id]"), "aws_subnet.b[count.index].id"),
-        (local('other_thing.site[*].id["a"]'), 'values(other_thing.site)[*].id["a"]'),
+        (local('other_thing.site[*].labels["a"]'), 'values(other_thing.site)[*].labels["a"]'),
         (
             local("[for o in var.hosts : { ips = [o.name] }]") + "locals { n = length(local.value.ips) }",
             "local.value[*].ips",

@@ -32,6 +32,8 @@ def full(reports: Sequence[Report]) -> Iterator[Line]:
             yield f"{gutter} | ", Styled(carets, _COLOURS[finding.severity.value])
         # If there's no best fix, show two fixes, because the author has to choose.
         shown_fixes = 1 if finding.best_fix else 2
+        if not finding.advice:
+            shown_fixes = 0
         for fix in finding.fixes[:shown_fixes]:
             yield f"{gutter} = ", _HELP, f": {fix.title}"
         for note in report.notes:

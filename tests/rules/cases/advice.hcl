@@ -8,7 +8,7 @@ locals { a = merge(var.any, { name = "a" })[*].port }
 locals { a = merge(var.any.defaults, var.any.overrides)[*].name }
 
 locals { a = merge(var.sites, { name = { name = "a" } })[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `…var.sites, { name = { name = "a" } })` is a single value
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `merge(…)` is a single value
 #> unsafe: Use `[merge(var.sites, { name = { name = "a" } }).name]`
 
 resource "terraform_data" "this" {
@@ -28,13 +28,13 @@ locals { a = var.backup[*].name }
 
 ### These still are maps
 locals { a = merge(var.sites, { extra = var.sites["eu"] })[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…var.sites, { extra = var.sites["eu"] })` is a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(…)` is a map, not a list
 #> unsafe: Use `values(merge(var.sites, { extra = var.sites["eu"] }))[*].name`
 #> update: Use `[for o in merge(var.sites, { extra = var.sites["eu"] }) : o.name]`
 #> update: Use `{ for k, o in merge(var.sites, { extra = var.sites["eu"] }) : k => o.name }` (keeps the keys)
 
 locals { a = { for key, site in var.any : key => site }[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…key, site in var.any : key => site }` is an object, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `{ for … }` is an object, not a list
 #> manual: Use `values({ for key, site in var.any : key => site })[*].name`
 #> manual: Use `[for o in { for key, site in var.any : key => site } : o.name]`
 #> manual: Use `{ for k, o in { for key, site in var.any : key => site } : k => o.name }` (keeps the keys)

@@ -201,7 +201,7 @@ resource "other_thing" "this" {
 ### An untyped `merge` is judged by its value
 variable "extra" { default = {} }
 locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `…a" }, b = { cidr = "b" } }, var.extra)` is a map, not a list
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(…)` is a map, not a list
 #> manual: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
 #> manual: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
 #> manual: Use `{ for k, o in merge({ a = {…}, var.extra) : k => o.cidr }` (keeps the keys)

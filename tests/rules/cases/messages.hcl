@@ -238,7 +238,7 @@ resource "aws_instance" "this" {
 
 ### Long code is cut between words
 locals { a = setsubtract(["first", "second"], var.names)[0] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `…first", "second"], var.names)` is a set, so it has no `[0]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `setsubtract(…)` is a set, so it has no `[0]`
 #> manual: Use `tolist(setsubtract(["first", "second"], var.names))[0]`
 #> guess: Use `setsubtract(["first", "second"], var.names)` (all elements)
 
