@@ -40,9 +40,8 @@ class TemplateError(Rule):
     The rule also reports a template that doesn't parse, and a value that fails in it, such as a list inside text.
     It's a warning if only some inputs fail, or if `try` hides the failure.
 
-    Only a literal path is followed, with or without `path.module`. A relative path starts at the root module, and the
-    module that's being checked counts as the root. Unsaved changes to a template aren't checked. A template is skipped
-    if it's hidden, ignored by Git or outside the repository.
+    The path must be a literal or a local, and may start with `path.module` or `path.root`. A relative path starts at
+    the module's own folder. Unsaved changes aren't checked, nor are templates that are hidden or ignored by Git.
 
     `fix` changes nothing, even with `--unsafe`.
     """
