@@ -38,6 +38,9 @@ def inlay_hint(module: Module, section_start: Offset, placed: PlacedAttribute) -
     value = placed.attribute.value
     if value is None or placed.attribute.has_invalid_splat:
         return None
+    # Show no hint in a variable's `validation`, because its condition is `true` for every accepted value.
+    if placed.blocks[0].type == "variable" and placed.blocks[-1].type == "validation":
+        return None
     label = _label(AttributeContext.of(module, placed).root.unwrapped)
     if label is None:
         return None

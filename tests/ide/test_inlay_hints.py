@@ -61,6 +61,7 @@ def test_environments(marked):
         'locals { a = var.hosts[*].name«= ["a", "b"] by default» }',
         'resource "a" "b" { count = length(var.hosts)«= 2 by default» }',
         "locals { mere_default = var.servers }",
+        'variable "size" {\n  default = 2\n  validation { condition = var.size > 0 }\n}',
         'locals { placeholder = "${var.prefix}-logs" }',
         "locals { switched_off = var.servers > 0 ? var.hosts : [] }",
     ],
