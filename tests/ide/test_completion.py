@@ -7,7 +7,7 @@ import pytest
 from splat_ls.ide.completion import Completion, complete
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import TextEdit, apply_edits
-from tests.module.support import module_of
+from tests.module.support import module_of, module_with_environments
 
 MODULE = """
 variable "pools" {
@@ -179,3 +179,63 @@ def test_attributes_that_only_some_elements_have():
     assert offered(f"{elements}[*].$0") == ["a number", "b optional(bool)", "c optional(bool)"]
     merged = f"[for o in {elements} : merge(o, {{ c = false }})]"
     assert offered(f"{merged}[*].$0") == ["a number", "b optional(bool)", "c bool"]
+
+
+def offered_alone(marked, other_files=()):
+    text = marked.replace("$0", "")
+    module = module_with_environments({"main.tf": text, "rest.tf": MODULE, "app/main.tf": APP, **dict(other_files)})
+    found = complete(module.files["main.tf"], module, marked.index("$0"), is_standalone=True)
+    return found.types if found else {}
+
+
+@pytest.mark.parametrize(
+    ("value", "types"),
+    [
+        ("aws_instance.$0", {"web": "list(aws_instance)"}),
+        ("aws_subnet.pr$0ivate", {"private": "map(aws_subnet)"}),
+        ("data.$0", {"aws_availability_zones": ""}),
+        ("data.aws_availability_zones.$0", {"all": "list(data.aws_availability_zones)"}),
+        ("module.$0", {"app": "object({ site = object({ url = string }) })"}),
+        ("module.app.$0", {"site": "object({ url = string })"}),
+        ("local.literal.$0", {"size": "number"}),
+        ("path.$0", {"cwd": "string", "module": "string", "root": "string"}),
+        ("[for data in [{ a = 1 }] : data.$0]", {"a": "number"}),
+        ("aws_instance.web.$0", {}),
+        ("aws.$0", {}),
+        ('"var.$0"', {}),
+        ("1.$0", {}),
+    ],
+)
+def test_plain_references_alone(value, types):
+    assert offered_alone(f"locals {{\n  x = {value}\n}}\n") == types
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("locals {\n  x = local.$0\n}", ["by_name", "literal", "merged"]),
+        ('locals {\n  x = "😀-${var.$0}"\n}', ["pools"]),
+        ('locals {\r\n  x = merge({ a = "${var.$0\r\n', ["pools"]),
+        ('variable "a" {\n  validation {\n    condition = var.$0', ["a", "pools"]),
+        ('resource "a" "b" {\n  count = 2\n  x = count.$0', ["index"]),
+        ('resource "a" "b" {\n  for_each = { a = 1 }\n  x = each.$0', ["key", "value"]),
+        ('output "a" { value = 1 }\nlocals { x = output.$0 }', []),
+        ('provider "aws" { version = "5" }\nlocals { x = terraform.$0 }', ["workspace"]),
+    ],
+)
+def test_names_in_scope_alone(text, names):
+    assert list(offered_alone(text)) == names
+
+
+@pytest.mark.parametrize("path", ["terraform.tfvars", "envs/prod.tfvars"])
+@pytest.mark.parametrize("typed", ["var.", "var.sites.", "local.", "local.copy.", "a.", "a.b.", "tfvars."])
+def test_nothing_from_tfvars_alone(path, typed):
+    text = f"""
+variable "sites" {{}}
+resource "a" "b" {{ for_each = var.sites }}
+locals {{
+  copy = var.sites
+  x    = {typed}$0
+}}
+"""
+    assert offered_alone(text, {path: 'sites = { acme = "a" }'}) == offered_alone(text)

@@ -15,11 +15,11 @@ DISK_NAME = HOSTS % ("name", "«name»")
 NO_NAME = HOSTS % ("name", "name")
 
 
-def check_definitions(files):
+def check_definitions(files, **options):
     texts = {path: re.sub(r"\$0|[«»]", "", text) for path, text in files.items()}
     module = module_of(texts)
     offset = re.sub("[«»]", "", files["main.tf"]).index("$0")
-    for path, span in reversed(definitions(module.files["main.tf"], module, offset)):
+    for path, span in reversed(definitions(module.files["main.tf"], module, offset, **options)):
         text = texts[path]
         texts[path] = f"{text[: span.start]}«{text[span.start : span.end]}»{text[span.end :]}"
     assert texts == {path: text.replace("$0", "") for path, text in files.items()}
@@ -129,3 +129,45 @@ def test_loop_variables(code):
 def test_outputs(repetition, code, output):
     call = f'module "app" {{\n  source = "./app"\n  {repetition}\n}}\n'
     check_definitions({"main.tf": f"{call}locals {{ x = {code} }}\n", "app/main.tf": output})
+
+
+@pytest.mark.parametrize(
+    ("declared", "code"),
+    [
+        ('«variable "a"» {}', "var.$0a"),
+        ('«variable "a"» {}', "$0var.a[*].id"),
+        ('«variable "a"» {}', '"😀 ${var.a$0}"'),
+        ('«variable "a"» {}', "merge(v$0ar.a, { b ="),
+        ('«variable "a"» {}', "[for o in var.$0a upper(o)]"),
+        ('«variable "a"» {}', "var.$0a."),
+        ('«variable "a"» {}', "{\n    b = var.$0a +\n    c = 1\n  }"),
+        ('«variable "a"» { type = object({ b = string }) }', "var.a$0.b"),
+        ('variable "a" { type = object({ «b» = string }) }', "var.a.$0b"),
+        ("locals { «a» = { b = 1 } }", "local.$0a.b"),
+        ("locals { a = { «b» = 1 } }", "local.a.$0b"),
+        ('«resource "a" "b"» {}', "a.b.$0id"),
+        ('«data "a" "b"» {}', "data.$0a.b.id"),
+        ('resource "a" "b" {}', "[for «a» in var.x : $0a.b]"),
+        ('variable "a" {}', "var.$0b"),
+        ('variable "a" {}', "$0var"),
+        ('variable "a" {}', '"var.$0a'),
+    ],
+)
+def test_plain_references_alone(declared, code):
+    check_definitions({"other.tf": declared, "main.tf": f"locals {{\n  x = {code}\n}}\n"}, is_standalone=True)
+
+
+@pytest.mark.parametrize(
+    ("argument", "child"),
+    [
+        ("$0size = 1", '«variable "size"» {}'),
+        ("size$0 =", '«variable "size"» {}'),
+        ("size = $01", 'variable "size" {}'),
+        ("$0zone = 1", 'variable "size" {}'),
+        ("size = module.app.$0url", '«output "url"» { value = 1 }'),
+    ],
+)
+def test_module_calls_alone(argument, child):
+    call = f'module "app" {{\n  source = "./app"\n  {argument}\n}}\n'
+    check_definitions({"main.tf": call, "app/main.tf": child}, is_standalone=True)
+    check_definitions({"main.tf": call, "app/main.tf": re.sub("[«»]", "", child)})
