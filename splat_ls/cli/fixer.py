@@ -109,9 +109,11 @@ class Fixer:
         for checked in self._check():
             problems.extend(checked.problems)
             problems.warnings += checked.unparsed
+            named = {(problem.path, problem.line) for problem in checked.unparsed + checked.problems.errors}
             for report in checked.reports:
-                if report.finding.code == InvalidSyntax.code:
-                    problems.warn(report.finding.message, report.path, report.region.start.line)
+                line = report.region.start.line
+                if report.finding.code == InvalidSyntax.code and (report.path, line) not in named:
+                    problems.warn(report.finding.message, report.path, line)
         return problems
 
     def _kind(self, report: Report) -> _Kind:

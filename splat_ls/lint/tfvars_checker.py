@@ -8,17 +8,21 @@ from functools import cache, partial
 from splat_ls.failures.failure_site import FailureSite
 from splat_ls.failures.quoting import place_in_type
 from splat_ls.fixes.fix import Fix
-from splat_ls.lint.checker import comments_in
-from splat_ls.lint.finding import Finding
+from splat_ls.lint.checker import comments_in, unsuppressed
+from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.grouping import by_cause
 from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.lint.suppression import Suppressions
+from splat_ls.lint.syntax_checker import syntax_findings
 from splat_ls.module.module import Module
 from splat_ls.semantic.context import AttributeContext, NodeContext
+from splat_ls.sources.data_tree import ReadError
 from splat_ls.sources.declaration import tfvars_address
 from splat_ls.syntax.nodes import ObjectItem
+from splat_ls.syntax.parse_errors import ParseError, ParseErrorKind
+from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import replace
 from splat_ls.text.span import Span
 
@@ -48,6 +52,16 @@ def check_tfvars(
             if not comments_of(tree).hides(first.code, offsets) and not at_type.hides(first.code, [type_span.start]):
                 # Clear the cause, which only served to group the findings within this value.
                 yield replace(first, cause=None), type_span
+
+
+def unreadable_tfvars(
+    tree: Tree, error: ReadError, settings: Settings, rules: Sequence[Rule]
+) -> tuple[PlacedFinding, ...]:
+    """Returns the finding that underlines the broken line of a tfvars file, unless it's hidden."""
+    line = tree.document.line_span((error.line or 1) - 1)
+    code = Span(line.end - len(tree.text[line.start : line.end].lstrip()), line.end)
+    errors = [ParseError(ParseErrorKind.VALUE, code, error.reason, anchor=code.start)]
+    return unsuppressed(list(syntax_findings(errors, rules, settings)), tree, rules)
 
 
 def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[str, Span] | None:

@@ -1,10 +1,7 @@
 from __future__ import annotations
 
-from splat_ls.lint.finding import Finding
-from splat_ls.lint.message import Message
 from splat_ls.lint.rule import Category, Rule
-from splat_ls.lint.settings import Settings, Severity
-from splat_ls.syntax.parse_errors import ParseError
+from splat_ls.lint.settings import Severity
 
 
 class InvalidSyntax(Rule):
@@ -17,8 +14,12 @@ class InvalidSyntax(Rule):
 
     An argument that's set twice in one block is a syntax error too.
 
-    Only `check` reports this rule. In an editor, terraform-ls or tofu-ls shows syntax errors.
-    Broken code that contains a splat gets a message on standard error, not a finding. `check` then always exits with 2.
+    Editors show these errors once you stop typing, also in an open tfvars file. terraform-ls and tofu-ls show them too,
+    so next to either, turn this rule off in your editor. The VS Code extension and the Neovim plugin do that for you.
+
+    If a splat can't be checked, `check` also says so on standard error, and always exits with 2.
+
+    A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 
     `fix` changes nothing, and prints a warning.
     """
@@ -26,7 +27,7 @@ class InvalidSyntax(Rule):
     code = "syntax-error"
     severity = Severity.ERROR
     summary = "Code that doesn't parse"
-    category = Category.INVALID
+    category = Category.SYNTAX
     examples = """
 variable "hosts" {
   type = list(object({ id = string }))
@@ -45,9 +46,3 @@ output "size" {
   value = 2  # syntax-error
 }
 """
-
-    @classmethod
-    def finding(cls, error: ParseError, settings: Settings) -> Finding:
-        """Returns the finding for an error. This rule has no `check`, because broken code has no nodes to visit."""
-        severity = settings.rules.get(cls.code, cls.severity)
-        return Finding(cls.code, severity, error.span, Message(error.reason), anchor=error.anchor)

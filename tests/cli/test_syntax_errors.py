@@ -63,7 +63,17 @@ def test_only_a_warning(splat_ls, command):
 def test_an_error_with_status_2_is_named_once(splat_ls, files, options):
     splat_ls.write(files)
     ran = splat_ls(f"check {options}")
-    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert (ran.status, len(ran.err.splitlines())) == (2, 1)
+    assert ran.out.count("a: ") == (0 if options else 1)
+    assert len(splat_ls(f"fix {options}").err.splitlines()) == 1
+
+
+@pytest.mark.parametrize("output_format", ["full", "concise", "json", "sarif", "github", "gitlab"])
+def test_an_error_beside_a_splat_is_a_finding_too(splat_ls, output_format):
+    ran = splat_ls(f"check --format {output_format} -", "locals {\n  a = concat(var.a[*].id, var.)\n}\n")
+    assert ran.status == 2
+    assert ran.out.count("expected a name") == ran.out.count("expected a name. Splats") + 1
+    assert "Splats in this code aren't checked" in ran.err
 
 
 def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):

@@ -9,8 +9,6 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
-from splat_ls.rules.syntax_error import InvalidSyntax
-from splat_ls.syntax.parse_errors import parse_errors
 from splat_ls.syntax.tree import Tree
 from tests.module.support import module_of
 
@@ -25,9 +23,7 @@ def findings_of(files: dict[str, str], rule: Rule | None = None, path: str = "ma
     module = module_of(files)
     tree = module.files.get(path) or Tree.of(files[path])
     settings = Settings({rule.code: Severity.INFORMATION} if rule and rule.severity is Severity.OFF else {})
-    findings = list(check_once(tree, module, settings, RULES))
-    if isinstance(rule, InvalidSyntax):  # Only the command line asks for these.
-        findings += [rule.finding(error, settings) for error in parse_errors(tree)]
+    findings = check_once(tree, module, settings, RULES)
     return [(tree.document.line_at(finding.span.start), finding) for finding in findings]
 
 

@@ -201,4 +201,4 @@ async def test_half_typed_tfvars_keep_their_findings(editor):
     await editor.until(lambda: "main.tf" in editor.published)
     assert file.codes == ["ignored-attribute"]
     file.save()
-    assert await checked(editor, file) == []
+    assert await checked(editor, file) == ["syntax-error"]

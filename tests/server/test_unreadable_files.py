@@ -9,9 +9,9 @@ output "id" { value = terraform_data.a[0].id }
 """
 
 
-def test_a_half_typed_file_is_named_once_it_is_saved(tmp_path):
+def test_without_underlines_a_half_typed_file_is_named_once_it_is_saved(tmp_path):
     write(tmp_path, {"terraform.tfvars": "a = 1"})
-    editor = Editor(tmp_path)
+    editor = Editor(tmp_path, options={"rules": {"syntax-error": "off"}})
     main = editor.open("main.tf", SWITCH)
     values = editor.open("terraform.tfvars", "a = 1", "terraform-vars")
     values.replace("1", "[")

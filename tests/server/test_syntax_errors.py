@@ -1,0 +1,71 @@
+"""Editors show the syntax errors that `check` does, once typing has ended."""
+
+import pytest
+
+from tests.server.editor import Editor
+from tests.server.test_typing import checked, opened
+from tests.workspace.support import write
+
+BROKEN = "locals {\n  a = [for o in [] o.id]\n}\n"
+VALUES = 'names = [\n  "😀" "hunter2"\n]\n'
+ERROR = ["syntax-error"]
+BOTH_KINDS = pytest.mark.parametrize(("name", "text"), [("main.tf", BROKEN), ("a.tfvars", VALUES)])
+
+
+def shown(file):
+    return [(file.text[file.span(finding["range"])], finding["message"]) for finding in file.findings]
+
+
+def test_an_error_moves_with_its_block_until_it_is_repaired(tmp_path):
+    file = Editor(tmp_path).open("main.tf", "locals {\n  b = [1].0\n}\nlocals {}\n" + BROKEN)
+    file.edit((0, 0, "# 😀\n"))
+    assert shown(file)[1:] == [("o", "Unexpected `o`, expected `:`")]
+    file.replace("o.id", ": o.id")
+    assert file.codes == ["legacy-index"]
+
+
+def test_a_closed_file_of_the_module_shows_its_error(tmp_path):
+    write(tmp_path, {"other.tf": BROKEN})
+    editor = Editor(tmp_path)
+    editor.open("main.tf", "")
+    assert editor.codes("other.tf") == ERROR
+
+
+@BOTH_KINDS
+@pytest.mark.parametrize("command", ["ignore", "ignore-file"])
+def test_a_comment_hides_the_error(tmp_path, name, text, command):
+    file = Editor(tmp_path).open(name, text)
+    assert file.codes == ERROR
+    file.replace("\n", f"\n# splat-ls: {command}[syntax-error]\n")
+    assert file.codes == []
+
+
+@BOTH_KINDS
+def test_the_rule_can_change_while_the_server_runs(tmp_path, name, text):
+    editor = Editor(tmp_path)
+    file = editor.open(name, text)
+    for severity, expected in [("off", []), ("warning", [2]), ("error", [1])]:
+        editor.settings = {"rules": {"syntax-error": severity}}
+        editor.tell("workspace/didChangeConfiguration", {"settings": None})
+        assert [finding["severity"] for finding in file.findings] == expected
+
+
+async def test_an_error_waits_for_the_end_of_typing(tmp_path, monkeypatch):
+    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 1}})
+    file = await opened(editor, "locals {\n  b = 1\n}\n" + BROKEN)
+    file.replace("1", "1 +")
+    assert await checked(editor, file) == ERROR
+    file.save()
+    await editor.until(lambda: file.codes == ERROR * 2)
+
+
+@pytest.mark.parametrize("name", ["terraform.tfvars", "envs/prod.tfvars"])
+def test_an_open_tfvars_file_gets_an_underline_instead_of_a_message(tmp_path, name):
+    write(tmp_path, {name: VALUES, "main.tf": 'variable "names" {}'})
+    editor = Editor(tmp_path)
+    values = editor.open(name, VALUES, "terraform-vars")
+    editor.open("main.tf", 'variable "names" {}')
+    assert (shown(values), editor.messages) == ([('"😀" "hunter2"', "Can't parse this value")], [])
+    values.close()
+    assert (values.codes, len(editor.messages)) == ([], 1)
