@@ -216,6 +216,8 @@ def test_plain_references_alone(value, types):
         ("locals {\n  x = local.$0\n}", ["by_name", "literal", "merged"]),
         ('locals {\n  x = "😀-${var.$0}"\n}', ["pools"]),
         ('locals {\r\n  x = merge({ a = "${var.$0\r\n', ["pools"]),
+        ('locals {\n  x = {\n    a = 1\n    "pool/${var.$0}"\n  }\n}', ["pools"]),
+        ("locals { x = { a = { (var.$0) = 1 } } }", ["pools"]),
         ('variable "a" {\n  validation {\n    condition = var.$0', ["a", "pools"]),
         ('resource "a" "b" {\n  count = 2\n  x = count.$0', ["index"]),
         ('resource "a" "b" {\n  for_each = { a = 1 }\n  x = each.$0', ["key", "value"]),
