@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from editors.web.python.playground import PastedText, Playground
+from editors.web.python.playground import Playground
 
 EXAMPLES = Path(__file__).parents[2] / "editors" / "web" / "examples"
 
 
-def findings(text: str) -> list[tuple[int, str]]:
-    """Returns the line and the code of each diagnostic."""
+def findings(text: str, field: str = "code") -> list[tuple[int, str]]:
+    """Returns the line and one field of each diagnostic."""
     answers: list[str] = []
     playground = Playground(answers.append)
     document = {"uri": "untitled:main.tf", "languageId": "terraform", "version": 1, "text": text}
@@ -22,7 +22,7 @@ def findings(text: str) -> list[tuple[int, str]]:
         {"method": "textDocument/didOpen", "params": {"textDocument": document}},
     ):
         playground.receive(json.dumps({"jsonrpc": "2.0", **message}))
-    return [(each["range"]["start"]["line"], each["code"]) for each in json.loads(answers[-1])["params"]["diagnostics"]]
+    return [(each["range"]["start"]["line"], each[field]) for each in json.loads(answers[-1])["params"]["diagnostics"]]
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def findings(text: str) -> list[tuple[int, str]]:
         ('for_each = ["a"]', [(0, "for-each-list")]),
         ("for_each = var.setting[*]\nvar.a.0", [(1, "legacy-index")]),
         ('variable "a" { type = list(object({ id = string })) }\nfor_each = var.a[*].id', [(1, "for-each-list")]),
-        ("a = <<END\n}\nEND\nb = [1 2]\nc = var.a.0", [(3, "syntax"), (4, "legacy-index")]),
+        ("a = <<END\n}\nEND\nb = [1 2]\nc = var.a.0", [(3, "syntax-error"), (4, "legacy-index")]),
     ],
 )
 def test_fragments(text, expected):
@@ -48,19 +48,19 @@ def test_fragments(text, expected):
 @pytest.mark.parametrize(
     ("text", "line", "reason"),
     [
-        ("var.a[*].", 0, "the expression is incomplete, expected a name"),
-        ('a = "b\nc = 1', 0, 'the expression is incomplete, expected `"`'),
-        ("locals {\n  a = [\n    1\n    2\n  ]\n}", 3, "unexpected `2`, expected `,` or `]`"),
-        ("locals {\n  a = [1\n}", 1, "the expression is incomplete, expected `,` or `]`"),
-        ("locals {\n  a\n}", 1, "expected `name = value` or a block"),
-        ("locals {\n  a = 1\n", 0, "this block isn't closed"),
-        ("locals {\n}\n}", 2, "unexpected `}`, expected a value"),
+        ("var.a[*].", 0, "The expression is incomplete, expected a name"),
+        ('a = "b\nc = 1', 0, 'The expression is incomplete, expected `"`'),
+        ("locals {\n  a = [\n    1\n    2\n  ]\n}", 3, "Unexpected `2`, expected `,` or `]`"),
+        ("locals {\n  a = [1\n}", 1, "The expression is incomplete, expected `,` or `]`"),
+        ("locals {\n  a\n}", 1, "Expected `name = value` or a block"),
+        ("locals {\n  a = 1\n", 0, "This block isn't closed"),
+        ("locals {\n}\n}", 2, "Unexpected `}`, expected a value"),
+        ('output "a" {\n  value = 1\n  value = 2\n}', 2, "`value` is already set in this block"),
         ("[for s in x : s => 1]", 0, "`=>` needs braces instead of brackets: `{ for … }`"),
     ],
 )
 def test_syntax_errors(text, line, reason):
-    error = PastedText(text).error
-    assert (error["range"]["start"]["line"], error["message"]) == (line, f"Syntax error: {reason}")
+    assert findings(text, field="message") == [(line, reason)]
 
 
 @pytest.mark.parametrize(

@@ -112,6 +112,12 @@ test("attributes are completed", async () => {
   await page.locator(".cm-tooltip-autocomplete", { hasText: "private_ip" }).waitFor();
 });
 
+test("plain references are completed", async () => {
+  await setText(page, 'variable "zones" {}\n');
+  await page.keyboard.type("names = var.");
+  await page.locator(".cm-tooltip-autocomplete", { hasText: "zones" }).waitFor();
+});
+
 test("new lines are indented", async () => {
   await setText(page, "");
   await page.keyboard.type("locals {\nids = [\n1,\n2");
@@ -164,7 +170,7 @@ test("an attribute without a block is checked and fixed", async () => {
 
 test("a syntax error is shown until it's corrected", async () => {
   await setText(page, 'ids = ["😀" "b"]');
-  await page.locator("#all", { hasText: 'Syntax error: unexpected "b"' }).waitFor();
+  await page.locator("#all", { hasText: 'Unexpected "b"' }).waitFor();
   assert.equal(await page.locator(".cm-lintRange-error").innerText(), '"b"');
   await setText(page, 'ids = ["😀", "b"]');
   await page.locator("#all", { hasText: "No findings" }).waitFor();

@@ -1,4 +1,4 @@
-"""Adapts the language server to the playground, where people paste fragments and no other server checks the syntax.
+"""Adapts the language server to the playground, where people paste fragments.
 
 The server gets a module in which each top-level attribute or expression has a block around it. Those blocks have lines
 of their own, so only line numbers differ between the page and the server.
@@ -48,7 +48,11 @@ class Playground:
 
 
 class PastedText:
-    """The page's text as a `module`, and its first syntax `error` as a diagnostic. Later ones often follow from it."""
+    """The page's text as a `module`, and the first syntax `error` of a fragment as a diagnostic.
+
+    That error replaces the server's syntax errors, which would be about the added blocks.
+    For example, the server reports an unexpected `)` for `[1, 2`.
+    """
 
     def __init__(self, text: str) -> None:
         self.error: dict[str, object] | None = None
@@ -56,6 +60,7 @@ class PastedText:
         openers: dict[int, str] = {}
         closers: dict[int, str] = {}
         for tokens in self._fragments():
+            self.error = self.error or self._syntax_error(tokens)
             first_line = self._document.line_at(tokens[0].start)
             last_line = self._document.line_at(tokens[-1].end)
             openers[first_line], closers[last_line] = _wrapper(tokens, name=f"line_{first_line + 1}")
@@ -76,6 +81,8 @@ class PastedText:
         """Returns the syntax error, and those of the server's diagnostics that aren't caused by the added blocks."""
         shown = [self.error] if self.error else []
         for diagnostic in diagnostics:
+            if self.error and diagnostic["code"] == "syntax-error":
+                continue
             # Two pasted lines such as `value = …` become two locals with the same name.
             is_fragment = diagnostic["range"]["start"]["line"] in self._fragment_lines
             if not (is_fragment and diagnostic["code"] == "duplicate-name"):
@@ -89,36 +96,26 @@ class PastedText:
         return min(bisect_left(self._module_lines, module_line), len(self._module_lines) - 1)
 
     def _fragments(self) -> Iterator[list[Token]]:
-        """Yields the attributes and expressions outside of blocks, and checks the syntax on the way."""
-        open_braces: list[Token] = []
+        """Yields the attributes and expressions outside of blocks."""
+        depth = 0
         at = 0
         while tokens := _statement(self._document.text, at):
             at = tokens[-1].end
             if _is_header(tokens):
-                open_braces.append(tokens[-1])
-            elif tokens[0].text == "}" and open_braces:
-                open_braces.pop()
-            elif open_braces and not _is_attribute(tokens):
-                self._report(tokens[0], tokens[-1], "expected `name = value` or a block")
-            else:
-                self._check_expression(tokens)
-                if not open_braces:
-                    yield tokens
-        if open_braces:
-            self._report(open_braces[-1], open_braces[-1], "this block isn't closed")
+                depth += 1
+            elif not depth:
+                yield tokens
+            elif tokens[0].text == "}":
+                depth -= 1
 
-    def _check_expression(self, tokens: list[Token]) -> None:
+    def _syntax_error(self, tokens: list[Token]) -> dict[str, object] | None:
         text = self._document.text[: tokens[-1].end]
         start = tokens[1].end if _is_attribute(tokens) else tokens[0].start
         if parse_expression(text, start) is not None:
-            return
+            return None
         token, reason = why_unparsable(text, start)
-        self._report(token, token, reason[0].lower() + reason[1:])
-
-    def _report(self, first: Token, last: Token, reason: str) -> None:
-        if self.error is None:
-            range_ = {"start": self._position(first.start), "end": self._position(last.end)}
-            self.error = {"range": range_, "code": "syntax", "message": f"Syntax error: {reason}"}
+        range_ = {"start": self._position(token.start), "end": self._position(token.end)}
+        return {"range": range_, "code": "syntax-error", "message": reason}
 
     def _position(self, offset: int) -> dict[str, int]:
         position = self._document.position(offset, Encoding.UTF16)
