@@ -1,10 +1,15 @@
 -- Neovim takes an empty `.tf` file for TinyFugue, and doesn't know `.tofu`.
 vim.filetype.add({ extension = { tf = "terraform", tofu = "opentofu" } })
 
+-- The rest needs Neovim 0.11, as `:checkhealth splat_ls` says.
+if not vim.lsp.enable then
+  return
+end
+
 local group = vim.api.nvim_create_augroup("splat_ls", {})
 
 -- Set `vim.g.splat_ls_enable = false` to start the server yourself.
-if vim.lsp.enable and vim.g.splat_ls_enable ~= false then
+if vim.g.splat_ls_enable ~= false then
   vim.lsp.enable("splat_ls")
 
   -- Neovim only logs that a server is missing.
@@ -33,4 +38,35 @@ vim.api.nvim_create_autocmd({ "FocusGained", "ShellCmdPost", "TermLeave" }, {
       end
     end
   end),
+})
+
+-- terraform-ls or tofu-ls may attach after splat-ls, or stop. During `LspDetach`, the client is still attached.
+vim.api.nvim_create_autocmd({ "LspAttach", "LspDetach" }, {
+  group = group,
+  callback = vim.schedule_wrap(function() require("splat_ls.settings").refresh() end),
+})
+
+-- Request inlay hints again when a hidden buffer is shown, because Neovim only refreshes the buffers in windows.
+-- For example, an edit of a tfvars file changes the hints of a hidden `main.tf`.
+vim.api.nvim_create_autocmd("BufWinEnter", {
+  group = group,
+  pattern = { "*.tf", "*.tofu", "*.hcl" },
+  callback = function(event)
+    local buffer = { bufnr = event.buf }
+    if vim.lsp.get_clients({ name = "splat_ls", bufnr = event.buf })[1] and vim.lsp.inlay_hint.is_enabled(buffer) then
+      vim.lsp.inlay_hint.enable(true, buffer)
+    end
+  end,
+})
+
+-- Settings that the user sends to a running server replace the plugin's, so have the server ask for both again.
+vim.api.nvim_create_autocmd("LspNotify", {
+  group = group,
+  callback = function(event)
+    local sent = event.data
+    local client = vim.lsp.get_clients({ name = "splat_ls", id = sent.client_id })[1]
+    if client and sent.method == "workspace/didChangeConfiguration" and vim.tbl_get(sent, "params", "settings", "splat-ls") then
+      client:notify(sent.method, { settings = vim.NIL })
+    end
+  end,
 })
