@@ -41,5 +41,9 @@
 
 (eglot-code-actions (point-min) (point-max) "source.fixAll.splat-ls" t)
 (passes "fix all" (lambda () (and (shown "var.disks[*].size") (not (found "Legacy splat")))))
+
+(goto-char (shown "value = var."))
+(passes "completion of a plain reference"
+        (lambda () (member "disks" (all-completions "" (nth 2 (eglot-completion-at-point))))))
 (set-buffer-modified-p nil)
 (kill-emacs 0)

@@ -1,16 +1,6 @@
 -- Checks a module in Neovim: nvim -u INIT.lua -c 'luafile neovim.lua' main.tf
 
-local function passes(name, condition)
-  if not vim.wait(60000, condition, 20) then
-    io.write(("FAILED - %s\n%s\n"):format(name, vim.inspect(vim.diagnostic.get(0))))
-    vim.cmd("cquit")
-  end
-  io.write(("ok - %s\n"):format(name))
-end
-
-local function has(code)
-  return vim.iter(vim.diagnostic.get(0)):any(function(finding) return finding.code == code end)
-end
+local passes, has = unpack(dofile("neovim_support.lua"))
 
 local function shows(text)
   return vim.fn.search(text, "nw") > 0
@@ -43,6 +33,10 @@ passes("fix all", function() return shows("var.disks\\[\\*\\].size") and not has
 vim.fn.search("var.disks\\[\\*\\].\\zssize")
 vim.lsp.buf.definition()
 passes("definition", function() return vim.fn.getline("."):sub(vim.fn.col(".")) == "size = number }))" end)
+
+vim.fn.search("var.\\zsdisks")
+vim.lsp.buf.definition()
+passes("definition of a plain reference", function() return vim.fn.getline(".") == 'variable "disks" {' end)
 
 for _, name in ipairs({ "new.tf", "new.tofu" }) do
   vim.cmd.edit({ name, bang = true })
@@ -89,6 +83,18 @@ vim.fn.setbufline(other .. "/envs/prod.tfvars", 1, "web = { replicas = 4 }")
 passes("inlay hints after an edit of tfvars", function() return has_hint("= 2 | 8") end)
 
 if #vim.api.nvim_get_runtime_file("lua/splat_ls/health.lua", false) > 0 then
+  vim.cmd.buffer(other .. "/envs/prod.tfvars")
+  local is_refreshed = false
+  local refresh = vim.lsp.handlers["workspace/inlayHint/refresh"]
+  vim.lsp.handlers["workspace/inlayHint/refresh"] = function(...)
+    is_refreshed = true
+    return refresh(...)
+  end
+  vim.fn.setline(1, "web = { replicas = 5 }")
+  passes("inlay hints change while their buffer is hidden", function() return is_refreshed end)
+  vim.cmd.buffer(other .. "/cores.tf")
+  passes("inlay hints after returning to it", function() return has_hint("= 2 | 10") end)
+
   vim.cmd.edit({ folder .. "/variables.tf", bang = true })
   passes("a second buffer", function() return #vim.lsp.get_clients({ bufnr = 0 }) > 0 end)
   vim.cmd.edit(folder .. "/main.tf")

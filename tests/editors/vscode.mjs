@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { withWorkbench } from "./workbench.mjs";
+import { step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -17,8 +17,6 @@ const SERVICES = `variable "services" { type = map(object({ image = string, repl
 const WORKERS = `resource "terraform_data" "worker" { for_each = toset(["a", "b"]) }
 output "inputs" { value = terraform_data.worker[*].input }
 `;
-
-const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
 
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");

@@ -1,5 +1,5 @@
 // A real VS Code without a screen: code-server, with its window in Chromium.
-import { execFileSync, spawn } from "node:child_process";
+import { execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -26,12 +26,15 @@ const QUIET = {
   "editor.hover.delay": 100,
 };
 
+export const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
+
 /**
- * Opens a window on a copy of `module`, runs `use(page, folder)` in it, and closes everything.
+ * Opens a window on a copy of `module`, runs `use(page, folder, shell)` in it, and closes everything.
  *
+ * The extension comes from the file `vsix`, or from the shell command `install`. There and in `shell`, `code` is this editor.
  * `neighbors` are folders with other extensions. After an error there's a picture of the window in `pictures`.
  */
-export async function withWorkbench({ vsix, module, pictures, neighbors = [], settings = {}, window = {} }, use) {
+export async function withWorkbench({ vsix, install, module, pictures, neighbors = [], settings = {}, window = {} }, use) {
   const home = mkdtempSync(path.join(tmpdir(), "splat-ls-vscode-"));
   const folder = path.join(home, path.basename(module));
   cpSync(module, folder, { recursive: true });
@@ -42,7 +45,10 @@ export async function withWorkbench({ vsix, module, pictures, neighbors = [], se
   writeFileSync(path.join(home, ".profile"), `PATH='${process.env.PATH}'`);
   const env = { ...process.env, HOME: home, SHELL: "/bin/sh", EXTENSIONS_GALLERY: "{}" };
   const common = [codeServer, "--user-data-dir", `${home}/data`, "--extensions-dir", `${home}/extensions`];
-  execFileSync(node, [...common, "--install-extension", vsix], { env, stdio: "pipe" });
+  const command = [node, ...common].map((word) => `'${word}'`).join(" ");
+  writeFileSync(path.join(home, "code"), `#!/bin/sh\nHOME='${home}' EXTENSIONS_GALLERY={} exec ${command} "$@"\n`, { mode: 0o755 });
+  const shell = (line) => execSync(line, { env: { ...process.env, PATH: `${home}:${process.env.PATH}` }, stdio: "pipe", encoding: "utf8" });
+  shell(install ?? `code --install-extension '${vsix}'`);
   const port = await freePort();
   const address = `127.0.0.1:${port}`;
   const quiet = ["--disable-workspace-trust", "--disable-telemetry", "--disable-update-check"];
@@ -55,7 +61,7 @@ export async function withWorkbench({ vsix, module, pictures, neighbors = [], se
       await page.waitForTimeout(50);
     }
     await page.goto(`http://${address}/?folder=${folder}`);
-    await use(page, folder);
+    await use(page, folder, shell);
   } catch (error) {
     await page.screenshot({ path: path.join(pictures, "failed.png") });
     throw error;

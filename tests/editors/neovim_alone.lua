@@ -1,0 +1,80 @@
+-- Checks the plugin without terraform-ls, and with a stand-in that comes and goes: nvim -c 'luafile neovim_alone.lua'
+
+local passes, has = unpack(dofile("neovim_support.lua"))
+
+local function client()
+  return vim.lsp.get_clients({ name = "splat_ls", bufnr = 0 })[1]
+end
+
+-- Returns how many results splat-ls has for the `zones` of `var.zones`.
+local function count_results(method)
+  local params = { textDocument = { uri = vim.uri_from_bufnr(0) }, position = { line = 2, character = 10 } }
+  return #client():request_sync("textDocument/" .. method, params, 60000).result
+end
+
+local function is_alone()
+  return has("syntax-error") and count_results("completion") == 1 and count_results("definition") == 1
+end
+
+local function is_alongside()
+  return has("legacy-index") and not has("syntax-error") and count_results("completion") == 0 and count_results("definition") == 0
+end
+
+-- Attaches a server that runs inside Neovim and has no features.
+local function attach(name)
+  local function connect(dispatchers)
+    local function exit() dispatchers.on_exit(0, 0) end
+    return {
+      request = function(_, _, reply)
+        vim.schedule(function() reply(nil, { capabilities = {} }) end)
+        return true, 1
+      end,
+      notify = function(method) return method ~= "exit" or exit() end,
+      is_closing = function() return false end,
+      terminate = exit,
+    }
+  end
+  local other = vim.lsp.get_client_by_id(vim.lsp.start({ name = name, cmd = connect }))
+  passes(name .. " attaches", function() return other.initialized end)
+  return other
+end
+
+-- Opens a new repository, which gets a server of its own.
+local function open_module()
+  local folder = vim.fn.tempname()
+  vim.fn.mkdir(folder .. "/.git", "p")
+  vim.fn.writefile({
+    'variable "zones" { type = list(string) }',
+    "locals {",
+    "  a = var.zones.0",
+    "  b = [for zone in var.zones upper(zone)]",
+    "}",
+  }, folder .. "/main.tf")
+  vim.cmd.edit(folder .. "/main.tf")
+end
+
+open_module()
+attach("tflint")
+passes("alone, next to an unrelated server", is_alone)
+local terraform_ls = attach("terraformls")
+passes("alongside a server that attaches later", is_alongside)
+terraform_ls:stop()
+passes("alone after it stops", is_alone)
+
+open_module()
+attach("tofu_ls")
+passes("alongside a server that attaches first", is_alongside)
+client().settings = { ["splat-ls"] = { rules = { ["legacy-index"] = "off" } } }
+client():notify("workspace/didChangeConfiguration", { settings = client().settings })
+passes("still alongside after other settings change", function() return #vim.diagnostic.get(0) == 0 end)
+
+vim.lsp.config("splat_ls", {
+  init_options = { standalone = true },
+  settings = { ["splat-ls"] = { rules = { ["syntax-error"] = "warning" } } },
+})
+open_module()
+attach("terraform-ls")
+passes("the user's settings win", function()
+  return is_alone() and #vim.diagnostic.get(0, { severity = vim.diagnostic.severity.ERROR }) == 0
+end)
+vim.cmd("qall!")

@@ -1,0 +1,80 @@
+// Installs the extension with the README's command, and writes a module from scratch with nothing else installed.
+// Then a stand-in for HashiCorp's extension comes and goes.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { step, withWorkbench } from "./workbench.mjs";
+
+const [install, uninstall, pictures] = process.argv.slice(2);
+const module = path.join(import.meta.dirname, "../../docs/tour");
+const settings = { "editor.wordBasedSuggestions": "off" };
+
+await withWorkbench({ install, module, pictures, settings }, async (page, folder, shell) => {
+  const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
+  const open = (name) => page.locator(".explorer-folders-view .monaco-list-row", { hasText: name }).dblclick();
+  const configure = (changed) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(changed));
+  const error = page.locator(".squiggly-error");
+  mkdirSync(path.join(folder, ".vscode"));
+  writeFileSync(path.join(folder, "zones.tf"), "");
+
+  /** Asks for the completions at the cursor, and waits until they have some text. */
+  async function suggests(text) {
+    await page.keyboard.press("Control+Space");
+    await page.locator(".suggest-widget.visible").getByText(text).waitFor();
+    await page.keyboard.press("Escape");
+  }
+
+  await open("main.tf");
+  await error.hover({ force: true });
+  await page.locator(".monaco-hover", { hasText: "[for " }).waitFor();
+  step("from the README's command to a hover");
+
+  await open("zones.tf");
+  await page.locator(".monaco-editor[data-uri$='zones.tf']").click();
+  await page.locator("#status\\.editor\\.mode", { hasText: "Terraform" }).waitFor();
+  await page.keyboard.type('variable "zones" { type = list(string) }\n\nlocals {\nnames = [for zone in var.');
+  await page.locator(".suggest-widget .monaco-list-row", { hasText: "list(string)" }).waitFor();
+  await picture("alone-completion");
+  await page.keyboard.press("Enter");
+  await page.keyboard.type(" upper(zone)]");
+  await page.keyboard.press("Control+Shift+M");
+  await page.locator(".markers-panel .monaco-list-row", { hasText: "Unexpected `upper`" }).waitFor();
+  await picture("alone-syntax-error");
+  await page.locator(".view-line", { hasText: "names =" }).click();
+  await page.keyboard.press("End");
+  await page.keyboard.type("\nall = var.zones");
+  await page.keyboard.press("F12");
+  await page.locator("#status\\.editor\\.selection", { hasText: "Ln 1, Col 1" }).waitFor();
+  await page.locator(".view-line", { hasText: "all =" }).click();
+  step("alone: completion, a syntax error and a definition");
+
+  shell(`code --install-extension '${packStandIn(path.dirname(folder))}'`);
+  await error.waitFor({ state: "detached" });
+  await suggests("No suggestions");
+  step("alongside an extension that's installed later");
+
+  configure({ "terraform.languageServer.enable": false });
+  await error.waitFor();
+  await suggests("list(string)");
+  step("alone if that extension's server is off");
+
+  configure({ "splatLs.standalone": true, "splatLs.rules.syntax-error": "warning" });
+  await page.locator(".squiggly-warning").waitFor();
+  await suggests("list(string)");
+  step("the user's settings win");
+
+  shell(uninstall);
+  assert.equal(shell("code --list-extensions").trim(), "hashicorp.terraform");
+  step("uninstalling");
+});
+
+/** Returns the path of an extension with the name of HashiCorp's, and its setting for terraform-ls. */
+function packStandIn(folder) {
+  const configuration = { properties: { "terraform.languageServer.enable": { type: "boolean", default: true } } };
+  const manifest = { publisher: "hashicorp", name: "terraform", version: "2.0.0", engines: { vscode: "*" }, contributes: { configuration } };
+  mkdirSync(path.join(folder, "extension"));
+  writeFileSync(path.join(folder, "extension/package.json"), JSON.stringify(manifest));
+  execFileSync(process.env.PYTHON, ["-m", "zipfile", "--create", "stand-in.vsix", "extension"], { cwd: folder });
+  return path.join(folder, "stand-in.vsix");
+}
