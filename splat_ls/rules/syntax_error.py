@@ -12,6 +12,7 @@ class InvalidSyntax(Rule):
         [for host in var.hosts host.id]             # needs a `:` after var.hosts
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
+    In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
     An argument that's set twice in one block is a syntax error too.
 
     Editors show these errors once you stop typing, also in an open tfvars file. terraform-ls and tofu-ls show them too,

@@ -106,3 +106,18 @@ def test_a_partial_check_names_a_broken_declaration(splat_ls, file, declaration)
     assert (ran.status, ran.err) == (0, f"warning: {file}:2: Can't parse this value\n")
     assert ran.out.endswith(UNREAD)
     assert splat_ls("check").err == ""
+
+
+def test_an_excluded_module_gets_no_warning(splat_ls):
+    splat_ls.write({"main.tf": 'module "net" { source = "./net" }', "net/main.tf": BROKEN})
+    ran = splat_ls("check --exclude net")
+    assert (ran.status, ran.err) == (0, "")
+    assert ran.out.endswith(UNREAD)
+
+
+def test_a_splat_on_an_intact_line_is_checked_but_not_fixed(splat_ls):
+    splat_ls.write({"main.tf": "locals {\n  a = {\n    b = var.a.*.id\n    c =\n  }\n}\n"})
+    ran = splat_ls("check")
+    assert (ran.status, ran.err) == (1, "")
+    assert "legacy-splat" in ran.out
+    assert splat_ls("fix --unsafe --diff").out == ""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.syntax.parser import parse_expression
+from splat_ls.syntax.parser import parse_value
 from tests.server.editor import Editor
 from tests.workspace.support import write
 
@@ -19,9 +19,9 @@ def no_errors(monkeypatch, caplog):
     def parse(text, *arguments):
         if "var.crash" in text:
             raise OverflowError(text)
-        return parse_expression(text, *arguments)
+        return parse_value(text, *arguments)
 
-    monkeypatch.setattr("splat_ls.syntax.items.parse_expression", parse)
+    monkeypatch.setattr("splat_ls.syntax.items.parse_value", parse)
     yield
     log = "".join(record.getMessage() for record in caplog.get_records("call"))
     assert "raise OverflowError" in log

@@ -5,6 +5,9 @@ import pytest
 from splat_ls.syntax.parse_errors import parse_errors
 from splat_ls.syntax.tree import Tree
 
+PARENTHESES = "Put parentheses around the whole value"
+LATE_BRACE = "A block's `{` must be on the same line as its header"
+
 
 def errors_of(text):
     return list(parse_errors(Tree.of(text)))
@@ -26,20 +29,34 @@ def in_locals(value):
         (in_locals("$0'$0web'"), "Unexpected `'`, expected a value"),
         (in_locals("$01.2.3$0"), "Invalid number"),
         (in_locals(r'"$0\$0d"'), r"Invalid escape sequence. For a backslash, write `\\`"),
-        (in_locals('"%{ if a }b$0"$0'), 'Unexpected `"`, expected `%{ endif }` or `%{ endfor }`'),
-        (in_locals("f($0a$0 # b"), "The expression is incomplete, expected `,` or `)`"),
+        (in_locals('"%{ if a }b$0"$0'), "A `%{ if }` isn't closed, expected `%{ endif }`"),
+        (in_locals('"%{ for a in b }%{ if a }%{ endif }$0"$0'), "A `%{ for }` isn't closed, expected `%{ endfor }`"),
+        (in_locals("<<A\n%{ if a }\n$0A$0"), "A `%{ if }` isn't closed, expected `%{ endif }`"),
+        (in_locals('[\n    "a",\n    "b"$0,$0'), "A `[` isn't closed, expected `]`"),
+        (in_locals("{\n    a = [1,\n  $0}$0"), "A `[` isn't closed, expected `]`"),
+        (in_locals("{\n    a = f($01$0\n    b = 2\n  }"), "A `(` isn't closed, expected `)`"),
+        (in_locals("{ a = f(1)$0)$0 }"), "Unexpected `)`, expected `,` or `}`"),
+        (in_locals("$0[$0\n    a = 1\n  ]"), "The expression is incomplete, expected a value"),
+        (in_locals("[1, $0/$0* b"), "This `/*` comment isn't closed"),
+        (in_locals("1 $0/$0* b"), "This `/*` comment isn't closed"),
+        (in_locals("1\n  $0/* b$0") + in_locals("1"), "This `/*` comment isn't closed"),
+        ("$0/* a$0\nlocals {}\n", "This `/*` comment isn't closed"),
+        (in_locals("{\n    a = b\n    $0&&$0 c\n  }"), f"A line can't start with `&&` here. {PARENTHESES}"),
+        ("a {\n  $0b # c$0\n  {\n  }\n}\n", LATE_BRACE),
+        ("$0- a$0\n", "Expected a block"),
+        (in_locals("f($0a$0 # b"), "A `(` isn't closed, expected `)`"),
         (in_locals("{\n    a = b$0.$0\n  }"), "The expression is incomplete, expected a name"),
         (in_locals('{\n    a = "$0b$0\n    w = 1\n  }'), 'The expression is incomplete, expected `"`'),
         (in_locals("$0$0\n    a = 1\n  }"), "The expression is incomplete, expected a value"),
         (in_locals("$0<<A\n$0${a}\nB"), "This heredoc isn't closed"),
-        (in_locals("a\n    $0? 1$0\n    : 0"), "Expected `name = value` or a block"),
+        (in_locals("a\n    $0? 1$0\n    : 0"), f"A line can't start with `?` here. {PARENTHESES}"),
         (in_locals("1\n  $0v$0 = 2"), "`v` is already set in this block"),
         ("locals {\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
         ("locals { # b\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
         ("$0a {$0\n  b {\n    c = 1\n  c = 2\n}\nlocals {}\n", "This block isn't closed"),
         ("a {\n  $0b$0\n  }\n  c {\n  }\n  d = 1\n}\n", "Expected `name = value` or a block"),
         ("a {\n  # b {\n  $0}$0\n  c = 1\n}\n", "This `}` has no matching `{`"),
-        ('$0output "a"$0\n{\n  value = 1\n}\n', "Expected a block"),
+        ('$0output "a"$0\n{\n  value = 1\n}\n', LATE_BRACE),
         ("a {\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n}\n", "Unresolved merge conflict"),
         (in_locals("{\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n  }"), "Unresolved merge conflict"),
         (in_locals("[\n  1\n$0<<<<<<< HEAD$0\n  , 2\n=======\n>>>>>>> c\n  ]"), "Unresolved merge conflict"),
@@ -71,6 +88,8 @@ def test_separate_slips_give_separate_errors():
         ('"${var.x} \\d.*"', False),
         ("[2 * a b]", False),
         ("x[*", True),
+        ("[\n    x[*].a,\n    y.,\n  ]", False),
+        ("[\n    x.a,\n    y[*].,\n  ]", True),
         ("x.12e4567[*].id", True),
         ("x.1e2e3[*].id", True),
         ("x.1e-1[*].id", True),
@@ -109,6 +128,8 @@ def test_unchecked_code_is_named_once(text, line, message):
         '# x.*.id\nresource "a" "b.*" {\n  /* x[*] */\n}\n// x[*]',
         'output /* a */ "o" /* b */ {\n  value /* c */ = x[*].id\n}\n',
         in_locals("<<END\n<<<<<<< HEAD\nEND"),
+        'output /* a\n b */ "o" {\n  value = 1\n}\n',
+        'locals {\n  a = "arn/*" /*\n}\n\nlocals {\n  b = "arn/*"\n  */\n}\n',
         in_locals("[x.*.a, x.1e1[*].id]"),
         "a {\n  b = 1\n  c { b = 1 }\n  c { b = 1 }\n}\n",
         "locals { a = x[*].id }\r\n",

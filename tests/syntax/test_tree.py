@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from splat_ls.syntax.items import Block
 from splat_ls.syntax.nodes import Traversal
-from splat_ls.syntax.parser import parse_expression
+from splat_ls.syntax.parser import parse_value
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.span import Span, TextEdit
 
@@ -98,7 +98,7 @@ def count_parses(tree: Tree) -> int:
 
     The calls are counted before the parser's cache, which would hide a needless parse of a short attribute.
     """
-    with patch("splat_ls.syntax.items.parse_expression", wraps=parse_expression) as parse:
+    with patch("splat_ls.syntax.items.parse_value", wraps=parse_value) as parse:
         for section in tree.sections:
             for placed in section.attributes():
                 _ = placed.attribute.value

@@ -1,0 +1,132 @@
+"""Next to a half-typed line, the other lines keep their features, and nothing false is reported."""
+
+import os
+import random
+import re
+
+import pytest
+
+from splat_ls.syntax.tree import Tree
+from splat_ls.text.span import Span, TextEdit
+from tests.rules.support import check, codes
+from tests.server.editor import Editor
+from tests.syntax.test_tree import sections
+
+DECLARATIONS = """terraform {}
+variable "hosts" { type = list(object({ id = string, zone = string })) }
+variable "by_name" { type = map(object({ id = string })) }
+variable "on" { default = false }
+resource "terraform_data" "web" { count = 2 }
+resource "terraform_data" "nat" { count = var.on ? 1 : 0 }
+"""
+
+
+def module(*values):
+    """Returns a module with the locals `v0`, `v1` and so on. The first starts in line 8."""
+    lines = "".join(f"\nv{number} = {value}" for number, value in enumerate(values))
+    return DECLARATIONS + "locals {" + lines.replace("\n", "\n  ") + "\n}\n"
+
+
+def hover(file, word):
+    return file.ask("hover", file.text.rindex(word))["contents"]["value"]
+
+
+@pytest.mark.parametrize(
+    "value", ["{\n  b =\n  a = @\n}", "[\n  var.,\n  @,\n]", "concat(\n  var.,\n  @,\n)", "[\n  for h in @ :\n  h.\n]"]
+)
+@pytest.mark.parametrize(
+    ("wrong", "right"),
+    [
+        ("var.by_name[*].id", "values(var.by_name)[*].id"),
+        ("var.hosts.*.id", "var.hosts[*].id"),
+        ("var.hosts.[*].id", "var.hosts[*].id"),
+        ("var.hosts[*].zoen", "var.hosts[*].zone"),
+        ("var.hsots", "var.hosts"),
+    ],
+)
+def test_a_finding_keeps_its_quick_fix_but_no_automatic_one(tmp_path, value, wrong, right):
+    file = Editor(tmp_path).open("main.tf", module(value.replace("@", wrong)))
+    at = file.text.index(wrong) + len(wrong)
+    assert file.after(file.actions(at)[0]) == module(value.replace("@", right))
+    assert file.actions(at, only=["source.fixAll"]) == []
+    assert [finding.best_fix for finding in check(file.text)] == [None, None]
+
+
+@pytest.mark.parametrize(("line", "is_automatic"), [("b = 1", True), ("b =", False)])
+def test_a_reader_only_fixes_an_intact_local_automatically(line, is_automatic):
+    nested = f"[\n  for o in var.hosts : [for p in var.hosts : {{\n    id = p.id\n    {line}\n  }}]\n]"
+    finding = check(module(nested, "[for o in local.v0 : o.id]"))[-1]
+    assert finding.replacement.startswith("flatten(")
+    assert bool(finding.best_fix) is is_automatic
+
+
+def test_a_splat_keeps_its_hover_and_conversion(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module('{\n  b = upper("a"\n  a = var.hosts[*].id\n}'))
+    assert "[for o in var.hosts : o.id]" in hover(file, "*")
+    converted = file.after(file.actions(file.text.index("*"))[0])
+    assert converted == file.text.replace("var.hosts[*].id", "[for host in var.hosts : host.id]")
+
+
+def test_readers_know_the_intact_entries_and_allow_others():
+    text = module("{\n  hosts = var.hosts\n  na\n}", "local.v0.hosts[*].zoen", "local.v0.name")
+    assert codes(text) == ["syntax-error", "unknown-attribute"]
+
+
+def test_a_hover_names_the_broken_line(tmp_path):
+    text = module(
+        "{\n  first =\n  a = 1\n  second =\n}", "[for third in\n  x y\n]", "[\n  for h in var.hosts :\n  h.\n]"
+    )
+    file = Editor(tmp_path).open("main.tf", text)
+    for word, line in [("first", 9), ("second", 11), ("third", 14)]:
+        assert hover(file, word) == f"Line {line} doesn't parse, so this code isn't checked"
+    assert "zone = string" in hover(file, "h in")
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        '[\n  sensitive("hunter2",\n  var.on\n]',
+        '[\n  for h in var.hosts :\n  sensitive("hunter2"\n]',
+        'sensitive({\n  hunter2 = "hunter2"\n  b =\n})',
+        "{\n  a = var.key\n  (var.key) = 1\n  b =\n}",
+        "[for k in [var.key] : {\n  a = k\n  b =\n}]",
+    ],
+)
+def test_no_secret_shows(tmp_path, value):
+    text = 'variable "key" {\n  sensitive = true\n  default = "hunter2"\n}\n' + module(value, "upper(local.v0)")
+    file = Editor(tmp_path).open("main.tf", text)
+    hovers = [file.ask("hover", offset) for offset in range(text.index("v0"), len(text))]
+    assert "Type" in str(hovers)
+    assert "hunter2" not in str([hovers, file.findings])
+
+
+WORKING = module(
+    '{\n  ids = var.hosts[*].id\n  tags = {\n    name = "a-${upper("b")}"\n  }\n  port = 80\n}',
+    "[local.v0.ids[0], local.v0.tags.name, local.v0.port + 1]",
+    '[\n  { id = "a" },\n  { name = "b" },\n]',
+    "[\n  for o in local.v2 : o.id\n  if can(o.id)\n]",
+    '[\n  "a",\n  var.on ? terraform_data.nat[0].id : null,\n  [2],\n]',
+    "local.v4[2][0]",
+    'format(\n  "%s-%s",\n  upper("a"),\n  local.v2[1].name,\n)',
+    "try(\n  local.v2[*].id,\n  [],\n)",
+    "can(\n  terraform_data.web[4].id\n) ? terraform_data.web[4].id : null",
+    "{\n  for host in var.hosts :\n  host.id => {\n    zone = host.zone\n  }\n}",
+    "values(local.v9)[*].zone",
+    "flatten([\n  for host in var.hosts :\n  [host.id, host.zone]\n])",
+)
+
+
+@pytest.mark.parametrize("line", list(re.finditer(r"(?<=\n {4}).+", WORKING)), ids=lambda line: line[0].strip())
+def test_breaking_a_line_of_a_working_module_only_adds_a_syntax_error(line):
+    assert codes(WORKING) == []
+    chance = random.Random(f"{os.environ.get('SPLAT_LS_SEED', '0')} {line.start()}")
+    broken_states = 0
+    for typed in ["", "", "", "", *'.(["=?']:
+        at = chance.randrange(line.end() - len(line[0].lstrip()), line.end())
+        tree = Tree.of(WORKING).edited(TextEdit(Span(at, chance.choice([at, at + 1, line.end()])), typed))
+        assert sections(tree) == sections(Tree.of(tree.text))
+        # Skip a state that still parses, because it may have a real mistake.
+        if tree.attribute_at(line.start() - len("\n    "))[1].attribute.value is None:
+            broken_states += 1
+            assert set(codes(tree.text)) == {"syntax-error"}, tree.text
+    assert broken_states
