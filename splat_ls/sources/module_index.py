@@ -8,7 +8,6 @@ lists the dependencies that the caches must invalidate (see `queries.py`).
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Final
@@ -131,7 +130,7 @@ class ModuleIndex:
 
     @cached_property
     def addresses(self) -> frozenset[str]:
-        return frozenset(address for file in self._files.values() for address in file.by_address)
+        return frozenset[str]().union(*(file.by_address for file in self._files.values()))
 
     def declaration(self, address: str) -> Declaration | None:
         """Returns the declaration at an address, with overrides applied.
@@ -175,17 +174,16 @@ class ModuleIndex:
 
         Not all of them are mistakes. An override file may repeat an address, so `duplicate-name` skips such files.
         """
-        counts = Counter(
-            declaration.address
-            for file in self._files.values()
-            for declared in file.by_address.values()
-            for declaration in declared
-        )
+        seen: set[str] = set()
+        repeated: set[str] = set()
+        for file in self._files.values():
+            repeated.update(seen.intersection(file.by_address))
+            repeated.update(address for address, declared in file.by_address.items() if len(declared) > 1)
+            seen.update(file.by_address)
         by_block: dict[Block, list[Declaration]] = {}
-        for address, count in counts.items():
-            if count > 1:
-                for declaration in self.written(address)[1:]:
-                    by_block.setdefault(declaration.block, []).append(declaration)
+        for address in sorted(repeated):
+            for declaration in self.written(address)[1:]:
+                by_block.setdefault(declaration.block, []).append(declaration)
         return by_block
 
     @cached_property
