@@ -61,7 +61,7 @@ resource "aws_instance" "this" {
   count = length(var.hosts.*.nics[0])
 #>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[0].nics` (may change instance keys)
-#> alternative: Use `var.hosts[*].nics[0]` (for each element)
+#> manual: Use `var.hosts[*].nics[0]` (for each element)
   ami   = var.hosts.name
 #>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
 #> guess: Use `var.hosts[0].name` (only the first)
@@ -194,8 +194,8 @@ locals { a = [for k in var.names : terraform_data.site.id] }
 
 locals { a = terraform_data.named.*[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.named` is a map, so `[*]` wraps it in a one-element list
-#> manual: Use `values(terraform_data.named)[0]`
-#> manual: Use `[for o in terraform_data.named : o][0]`
+#> manual: Use `values(terraform_data.named)[0]` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o][0]` (sorted by key)
 
 ### A block with `enabled`
 locals { a = terraform_data.enabled[0] }
