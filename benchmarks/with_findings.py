@@ -25,7 +25,7 @@ output "keyed_NN" { value = terraform_data.keyed_NN[*].id }
 def waits(folder: Path, versions: Sequence[Version], scale: float) -> Iterator[Sequence[str]]:
     """Yields a table of medians, header first."""
     yield "With findings", *(version.name for version in versions)
-    for measure in (_keystroke, _changed_block, _hover):
+    for measure in (_keystroke, _long_value, _changed_block, _hover):
         results = [
             measure(folder / str(number) / measure.__name__, scale, version) for number, version in enumerate(versions)
         ]
@@ -44,6 +44,23 @@ def _keystroke(folder: Path, scale: float, version: Version) -> dict[str, list[f
         client.open()
         times = [_cpu_seconds(client, partial(client.edit, 0, 1, 1, "x")) for _ in range(_REPEATS)]
     return {f"A keystroke in {lines:,} lines": times}
+
+
+def _long_value(folder: Path, scale: float, version: Version) -> dict[str, list[float]]:
+    """Types in the middle of one long object, which only parses after every second key."""
+    size = round(1000 * scale)
+    lines = ["locals {", "  ids = {", *(f"    k{number} = var.hosts[*].id" for number in range(size)), "  }", "}"]
+    lines.append('variable "hosts" { type = list(object({ id = string })) }')
+    line = size // 2
+    end = len(lines[line])
+    broken = []
+    intact = []
+    with Client(_write(folder, lines), folder, version) as client:
+        client.open()
+        for _ in range(_REPEATS):
+            broken.append(_cpu_seconds(client, partial(client.edit, line, end, end, ".")))
+            intact.append(_cpu_seconds(client, partial(client.edit, line, end, end + 1, "")))
+    return {f"A keystroke in a value of {size:,} lines": intact, "The same with a broken line": broken}
 
 
 def _changed_block(folder: Path, scale: float, version: Version) -> dict[str, list[float]]:
