@@ -90,7 +90,8 @@ OPEN = "locals {\n  a = [\n    x[*].a\n    b\n  ]\n}\n"
             {"a.tf": OPEN},
             "",
             2,
-            "",
+            "a.tf:4:5: error[syntax-error]: Unexpected `b`, expected `,` or `]`\n"
+            "1 finding in 1 file. 1 file couldn't be read in full.\n",
             "error: a.tf:4: Unexpected `b`, expected `,` or `]`. Splats in this code aren't checked\n",
             id="a splat that can't be parsed",
         ),

@@ -13,7 +13,7 @@ from splat_ls.ide.completion import complete
 from splat_ls.ide.hover import hover
 from splat_ls.lint.checker import check_once
 from splat_ls.lint.finding import Finding
-from splat_ls.lint.settings import Settings
+from splat_ls.lint.settings import Settings, Severity
 from splat_ls.module.module import Module
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree
@@ -33,7 +33,8 @@ def main_file(case: dict[str, Any]) -> str:
 def opened(case: dict[str, Any], path: str) -> tuple[Tree, Module, tuple[Finding, ...]]:
     module = module_of(case["files"])
     tree = module.files.get(path) or Tree.of(case["files"][path])  # A test file isn't part of the module.
-    return tree, module, check_once(tree, module, Settings(), RULES)
+    settings = Settings({"syntax-error": Severity.OFF})  # Some cases are half typed on purpose.
+    return tree, module, check_once(tree, module, settings, RULES)
 
 
 def place(text: str, item: dict[str, Any]) -> Span:

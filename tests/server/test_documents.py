@@ -49,7 +49,7 @@ def test_findings_follow_other_open_files(editor: Editor) -> None:
 @pytest.mark.parametrize("edited", ["first", "second"])
 def test_findings_and_declarations_move_with_their_lines(editor: Editor, edited: str) -> None:
     file = editor.open("main.tf", f"output first {{\n}}\n{SPLAT}output second {{\n}}\n{MAP}")
-    at = file.text.index(edited)
+    at = file.text.index(f"output {edited}")
     file.edit((at, at, "\n"))
     ((_, (finding, declaration)),) = places(file)
     assert file.text[finding] == "var.m[*].a"
@@ -99,7 +99,7 @@ def test_a_bug_costs_one_result(
 def test_tfvars_have_no_hovers_completions_or_rewrites(editor: Editor) -> None:
     file = editor.open("main.tfvars", "x = a.*.b\n")
     file.edit((0, 1, "y"))
-    assert file.codes == []
+    assert file.codes == ["syntax-error"]
     assert file.ask("hover", 6) is None
     assert file.ask("completion", 8) == file.actions(6) == []
 
@@ -122,7 +122,7 @@ def test_tfvars_have_no_hovers_completions_or_rewrites(editor: Editor) -> None:
 def test_new_documents(editor: Editor, uri: str, language: str, is_checked: bool) -> None:
     """The name decides, and the language if there's none."""
     file = editor.open(uri, 'run "x" {\n  command = var.m.*.a\n}\n', language)
-    assert file.codes == ["legacy-splat"] * is_checked
+    assert file.codes == (["syntax-error"] if uri.endswith(".tfvars") else ["legacy-splat"] * is_checked)
     assert bool(file.ask("hover", file.text.index("*"))) is is_checked
 
 

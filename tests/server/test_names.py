@@ -37,7 +37,7 @@ def test_the_start_of_a_name_is_not_reported(tmp_path):
     for letter in "var.hos":
         at = file.text.index(")")
         file.edit((at, at, letter))
-        assert file.codes == []
+        assert file.codes == (["syntax-error"] if letter == "." else [])
     file.save()
     assert file.codes == ["unknown-name"]
 

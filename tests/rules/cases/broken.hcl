@@ -21,6 +21,7 @@ output "id" { value = [local.loop, terraform_data.this[0].id] }
 
 resource "aws_instance" "this" {
   for_each =
+#>           error syntax-error: The expression is incomplete, expected a value
   ami      = terraform_data.site.id
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 }
@@ -35,6 +36,7 @@ locals { a = terraform_data.loop[0].id }
 
 resource "terraform_data" "this" {
   count =
+#>        error syntax-error: The expression is incomplete, expected a value
   input = [for host in var.hosts : host.nmae]
 #>                                 ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
 #> unsafe: Use `host.name`
@@ -131,6 +133,7 @@ module "child" {
 #>           ^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #> unsafe: Use `toset(["a"])`
   name     = each.
+#>               ^ error syntax-error: The expression is incomplete, expected a name
 }
 #- child/main.tf
 variable "name" {}
