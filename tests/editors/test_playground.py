@@ -12,17 +12,23 @@ from editors.web.python.playground import Playground
 EXAMPLES = Path(__file__).parents[2] / "editors" / "web" / "examples"
 
 
-def findings(text: str, field: str = "code") -> list[tuple[int, str]]:
-    """Returns the line and one field of each diagnostic."""
+def last_answer(text, *requests):
+    """Opens a text, sends some requests, and returns the server's last message."""
     answers: list[str] = []
     playground = Playground(answers.append)
     document = {"uri": "untitled:main.tf", "languageId": "terraform", "version": 1, "text": text}
     for message in (
         {"id": 1, "method": "initialize", "params": {"capabilities": {}}},
         {"method": "textDocument/didOpen", "params": {"textDocument": document}},
+        *requests,
     ):
         playground.receive(json.dumps({"jsonrpc": "2.0", **message}))
-    return [(each["range"]["start"]["line"], each[field]) for each in json.loads(answers[-1])["params"]["diagnostics"]]
+    return json.loads(answers[-1])
+
+
+def findings(text: str, field: str = "code") -> list[tuple[int, str]]:
+    """Returns the line and one field of each diagnostic."""
+    return [(each["range"]["start"]["line"], each[field]) for each in last_answer(text)["params"]["diagnostics"]]
 
 
 @pytest.mark.parametrize(
@@ -75,3 +81,10 @@ def test_syntax_errors(text, line, reason):
 )
 def test_examples_of_type_errors(name, code):
     assert [found for _, found in findings((EXAMPLES / f"{name}.tf").read_text("utf-8"))] == [code]
+
+
+def test_no_hover_names_a_line_of_an_added_block():
+    params = {"textDocument": {"uri": "untitled:main.tf"}, "position": {"line": 0, "character": 6}}
+    hover = {"id": 2, "method": "textDocument/hover", "params": params}
+    assert last_answer("var.a[*].id", hover)["result"]
+    assert last_answer("var.a[*].id +", hover)["result"] is None

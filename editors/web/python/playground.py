@@ -42,6 +42,10 @@ class Playground:
         match message:
             case {"result": {"capabilities": capabilities}}:
                 capabilities["textDocumentSync"]["change"] = _FULL_SYNC
+            case {"result": {"contents": {"value": hover}}} if re.match(r"Line \d+ ", hover):
+                # Drop the hover of broken code, because its line number counts the added blocks.
+                # The page lists the syntax error anyway.
+                message["result"] = None
             case {"params": {"diagnostics": diagnostics}}:
                 message["params"]["diagnostics"] = self._pasted.for_page(diagnostics)
         self._send(json.dumps(message))
