@@ -43,6 +43,7 @@ def in_locals(value):
         ("$0/* a$0\nlocals {}\n", "This `/*` comment isn't closed"),
         (in_locals("{\n    a = b\n    $0&&$0 c\n  }"), f"A line can't start with `&&` here. {PARENTHESES}"),
         ("a {\n  $0b # c$0\n  {\n  }\n}\n", LATE_BRACE),
+        (in_locals('"${arn}$0/*$0'), 'The expression is incomplete, expected `"`'),
         ("$0- a$0\n", "Expected a block"),
         (in_locals("f($0a$0 # b"), "A `(` isn't closed, expected `)`"),
         (in_locals("{\n    a = b$0.$0\n  }"), "The expression is incomplete, expected a name"),
