@@ -82,10 +82,6 @@ def meaning(context: NodeContext) -> str | None:
     return None
 
 
-def equivalent_splat(context: NodeContext, _: For) -> bool:
-    return bool(other_forms(context))
-
-
 def _wrapped_map(splat: Splat) -> str:
     """Describes the splat of a map, which wraps the map in a list, perhaps on purpose."""
     if splat.site.each_steps or splat.site.rest or splat.site.outer:
