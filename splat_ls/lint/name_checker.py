@@ -37,12 +37,19 @@ def check_names(
     If a rule crashes, the crash is appended to `unchecked`, unless that list already has a crash.
     This avoids duplicates: a bug in the parser crashes both the rules about names and the other rules.
     """
-    name_rules = [rule for rule in rules if rule.category is Category.NAMES]
+    name_rules = [
+        rule for rule in rules if rule.category is Category.NAMES and settings.rules.get(rule.code) is not Severity.OFF
+    ]
+    blocks = [section.block for section in starts if section.block]
+    try:
+        wanted = {block for rule in name_rules for block in rule.blocks_to_check(blocks, module)}
+    except Exception:  # noqa: BLE001 (The loop below meets the crash again, and reports it at its block.)
+        wanted = set(blocks)
     found: list[PlacedFinding] = []
     for section, start in starts.items():
-        checkpoint()
-        if section.block is None:
+        if section.block not in wanted:
             continue
+        checkpoint()
         try:
             found += [(start, finding) for finding in name_findings(section.block, module, name_rules, settings)]
         except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other blocks.)

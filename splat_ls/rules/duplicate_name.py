@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from splat_ls.lint.rule import Category, NameViolation, Rule
 from splat_ls.lint.settings import Severity
@@ -49,6 +49,9 @@ variable "zone" {
   default = "b"
 }
 """
+
+    def blocks_to_check(self, blocks: Sequence[Block], module: Module) -> Iterable[Block]:  # noqa: ARG002
+        return module.sources.index.redeclarations
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         if block.type not in LABELS or block.type == "terraform":

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from splat_ls.failures.phrases import all_names
@@ -65,6 +65,9 @@ variable "disk_size" {
   default = null
 }
 """
+
+    def blocks_to_check(self, blocks: Sequence[Block], module: Module) -> Iterable[Block]:  # noqa: ARG002
+        return [block for block in blocks if block.type == "module"]
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         call = module.declaration(block_address(block)) if block.type == "module" else None

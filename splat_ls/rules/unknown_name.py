@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
 from splat_ls.failures.shared_cause import SharedCause
@@ -70,9 +70,18 @@ locals {
 }
 """
 
+    def blocks_to_check(self, blocks: Sequence[Block], module: Module) -> Iterable[Block]:
+        declared = module.addresses
+        is_whole = module.sources.completeness.is_whole
+        for block in blocks:
+            has_suspects = not block.used_addresses <= declared and _suspects_in_block(block, module, is_whole=is_whole)
+            if has_suspects or not block.used_functions <= FUNCTIONS:
+                yield block
+
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         if may_have_undeclared(block, module):
-            yield from _unhidden(_suspects_in_block(block, module), module)
+            is_whole = module.sources.completeness.is_whole
+            yield from _unhidden(_suspects_in_block(block, module, is_whole=is_whole), module)
         if not block.used_functions <= FUNCTIONS:
             for placed in attributes_in(block):
                 yield from _misspelled_functions(placed, module)
@@ -92,9 +101,8 @@ def unknown_names(placed: PlacedAttribute, module: Module) -> Iterator[NameViola
     yield from _misspelled_functions(placed, module)
 
 
-def _suspects_in_block(block: Block, module: Module) -> list[_Suspect]:
+def _suspects_in_block(block: Block, module: Module, *, is_whole: bool) -> list[_Suspect]:
     """Caches `_suspects`, because each keystroke repeats the check, and a lost file leaves hundreds of wrong uses."""
-    is_whole = module.sources.completeness.is_whole
 
     def find() -> list[_Suspect]:
         attributes = list(attributes_in(block))
