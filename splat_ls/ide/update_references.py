@@ -169,7 +169,9 @@ def _silent_changes(attribute: AttributeContext, address: str, found: Sequence[F
             continue
         if any(finding.span.touches(context.span()) for finding in found):
             continue
-        if code := _as_list(context, block):
+        if attribute.placed.attribute.value is None:
+            yield None  # Broken code is left to the author.
+        elif code := _as_list(context, block):
             violation = Violation(context, "", fixes=[replace_node(context, code)])
             (fixes,) = valid_fixes(attribute, [violation], RULES)
             yield from fixes
