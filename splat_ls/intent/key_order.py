@@ -41,6 +41,7 @@ from splat_ls.syntax.nodes import (
     Traversal,
     Variable,
     children,
+    holes_in,
     key_name,
     reads_loop,
     unwrap,
@@ -155,6 +156,8 @@ def are_keys_read(context: NodeContext) -> bool:
     for use in final_uses(context, passes_on=lambda use: isinstance(use.consumer, Conditional)):
         loop = use.consuming_loop
         if loop and loop.key_name and loop.key_name not in COUNTERS:
+            if holes_in(loop):
+                return True  # A line that's still being typed may read the key.
             keys += variable_uses(use.parent, loop.key_name)
         elif use.is_dynamic_for_each:
             keys += [step.parent for step in key_steps(use)]

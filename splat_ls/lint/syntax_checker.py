@@ -41,6 +41,10 @@ def syntax_findings(errors: Iterable[ParseError], rules: Sequence[Rule], setting
         if rule.category is not Category.SYNTAX or severity is Severity.OFF:
             continue
         for error in errors:
-            if error.kind is not ParseErrorKind.UNSUPPORTED:
-                message = Message(error.reason)
-                yield 0, Finding(rule.code, severity, error.span, message, anchor=error.anchor, category=rule.category)
+            if error.kind is ParseErrorKind.UNSUPPORTED:
+                continue
+            # `check` passes an argument outside of any block, unless it has a splat. A hint still shows it in editors.
+            is_tolerated = error.kind is ParseErrorKind.OUTSIDE and not error.may_hide_splat
+            shown = Severity.HINT if is_tolerated else severity
+            message = Message(error.reason)
+            yield 0, Finding(rule.code, shown, error.span, message, anchor=error.anchor, category=rule.category)

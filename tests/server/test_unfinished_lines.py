@@ -60,6 +60,20 @@ def test_a_reader_only_fixes_an_intact_local_automatically(line, is_automatic):
     assert bool(finding.best_fix) is is_automatic
 
 
+@pytest.mark.parametrize("value", ["{", "{\n    a = {\n    b = var.hosts.*.id\n  }"])
+def test_a_value_without_its_brace_does_not_take_the_later_arguments(value):
+    text = DECLARATIONS + f'resource "terraform_data" "a" {{\n  for_each = {value}\n  input = each.key\n}}\n'
+    error, *others = check(text)
+    assert error.message == "This block isn't closed"
+    assert [(other.code, other.best_fix) for other in others] == [("legacy-splat", None)] * value.count("*")
+
+
+def test_a_fix_keeps_the_keys_that_a_broken_line_may_read():
+    block = 'resource "terraform_data" "site" { for_each = var.by_name }\n'
+    finding, _ = check(block + module("{\n  for k, v in terraform_data.site[*] :\n  k => v.\n}"))
+    assert [fix.replacement for fix in finding.menu] == ["terraform_data.site"]
+
+
 def test_a_splat_keeps_its_hover_and_conversion(tmp_path):
     file = Editor(tmp_path).open("main.tf", module('{\n  b = upper("a"\n  a = var.hosts[*].id\n}'))
     assert "[for o in var.hosts : o.id]" in hover(file, "*")
