@@ -230,8 +230,13 @@ def _unless_changed(context: NodeContext, form: Conversion | Refusal) -> Convers
     """Refuses a doubtful conversion if it's known to change the value of the code around it, or to make that fail."""
     if isinstance(form, Refusal) or not form.doubt:
         return form
-    old = context.attribute.inference.value
-    new = context.attribute.edited([TextEdit(context.span(), f"({form.code})")]).inference.value
+    if context.placed.attribute.value is None:
+        return form  # The value of a broken attribute isn't known.
+    edited = context.attribute.edited([TextEdit(context.span(), f"({form.code})")])
+    if edited.placed.attribute.value is None:
+        return Refusal("The result wouldn't parse")
+    old = context.attribute.root.value()
+    new = edited.root.value()
     is_changed = old.is_wholly_known and new.is_wholly_known and _plain_data(old) != _plain_data(new)
     if is_changed or (new.error and not old.error):
         return Refusal(f"It would change the result of {form.observer or 'the expression'}")

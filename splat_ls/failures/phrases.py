@@ -7,12 +7,11 @@ from typing import Final
 
 from splat_ls.semantic.context import NodeContext
 from splat_ls.splat.render import one_line
-from splat_ls.syntax.nodes import Call, For, Object, Parentheses, Tuple
+from splat_ls.syntax.nodes import AttributeStep, Call, For, Object, Parentheses, Traversal, Tuple
 from splat_ls.syntax.parser import parse_expression
 from splat_ls.text.markup import code_span
 
 _MAX_CODE: Final = 40
-_MAX_START: Final = 14
 
 
 def as_code(text: str) -> str:
@@ -20,21 +19,27 @@ def as_code(text: str) -> str:
 
     Long code keeps its start, so that it's recognizable: `merge(…)`, `[for …]`, `module…subnets[0].id`.
     """
-    text = one_line(text)
+    return code_span(_abridged(one_line(text)))
+
+
+def _abridged(text: str) -> str:
     if len(text) <= _MAX_CODE:
-        return code_span(text)
+        return text
     match parse_expression(text):
         case Call(name=name):
-            return code_span(f"{name}(…)")
+            return f"{name}(…)"
         case For(braces=braces):
-            return "`{ for … }`" if braces else "`[for …]`"
+            return "{ for … }" if braces else "[for …]"
         case Object() | Tuple() | Parentheses():
-            return code_span(f"{text[0]}…{text[-1]}")
-    word_starts = [at for at in range(1, len(text)) if text[at].isalpha() and text[at - 1] in ' .(["_-']
-    head = max((at for at in word_starts if at <= _MAX_START), default=_MAX_START)
-    earliest = len(text) + 1 + head - _MAX_CODE
-    tail = next((at for at in word_starts if at >= earliest), earliest)
-    return code_span(f"{text[:head].rstrip('._-')}…{text[tail:]}")
+            return f"{text[0]}…{text[-1]}"
+        case Traversal(source=source, steps=steps):
+            # Drop whole steps from the middle, but keep the last attribute.
+            head = _abridged(text[: source.end])
+            starts = [source.end, *(step.start for step in steps if isinstance(step, AttributeStep))]
+            start = next((at for at in starts if len(head) + len(text) - at <= _MAX_CODE), starts[-1])
+            if len(text) - start <= _MAX_CODE:
+                return head + text[start:] if start == source.end else f"{head}…{text[start + 1 :]}"
+    return f"{text[: _MAX_CODE - 1]}…"
 
 
 def short_code(text: str) -> str | None:

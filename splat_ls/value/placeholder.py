@@ -23,5 +23,6 @@ def is_placeholder_in_code(value: Value) -> bool:
     text = value.data
     if not isinstance(text, str) or not text:
         return False
+    text = re.sub(r'"[^"]*"', '""', text)  # Replacing text inside a JSON string wouldn't make the JSON valid.
     is_object = ":" in text or "=" in text
-    return is_placeholder(string_value(text.replace("{", "")) if is_object else value)
+    return is_placeholder(string_value(text.replace("{", "") if is_object else text))

@@ -14,6 +14,7 @@ import pytest
         (r'input = jsondecode("{\"size\": <%= size %>}")', 0),
         ('count = "<SIZE>"', 0),
         ('count = "three"', 1),
+        (r'input = jsondecode("{\"op\": \"replace\",}")', 1),
         ('input = tonumber("three")', 1),
         ('input = tonumber("")', 1),
         ('input = jsondecode("{size: 3}")', 1),

@@ -221,6 +221,7 @@ def test_plain_references_alone(value, types):
         ('variable "a" {\n  validation {\n    condition = var.$0', ["a", "pools"]),
         ('resource "a" "b" {\n  count = 2\n  x = count.$0', ["index"]),
         ('resource "a" "b" {\n  for_each = { a = 1 }\n  x = each.$0', ["key", "value"]),
+        ('resource "a" "c" {}\nresource "a" "b" {\n  x = a.$0', ["c"]),
         ('output "a" { value = 1 }\nlocals { x = output.$0 }', []),
         ('provider "aws" { version = "5" }\nlocals { x = terraform.$0 }', ["workspace"]),
     ],
