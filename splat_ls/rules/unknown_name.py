@@ -31,7 +31,7 @@ class UnknownName(Rule):
         value = aws_ami.base[*].id          # data.aws_ami.base
         value = [for o in var.list : p.id]  # o
 
-    Every undeclared name is reported if the folder has a `terraform` block, even an empty one, and not just overrides.
+    Every undeclared name is reported if the folder has a `terraform` block, unless all of its files are overrides.
     In other folders, a tool such as Terragrunt may add files before a plan. There, the rule only reports evident typos,
     forgotten prefixes and most unknown words in loops. The same goes for standard input and untitled documents.
     If files are copied into a folder with such a block, put `rules.unknown-name = "off"` in a `.splat-ls.toml` there.
