@@ -13,6 +13,12 @@ MANY = "".join(OLD.replace("a =", f"a{number} =") for number in range(100))
 linux_only = pytest.mark.skipif(sys.platform != "linux", reason="Needs Linux's resource limits and devices.")
 
 
+@pytest.fixture(autouse=True)
+def _without_coverage(monkeypatch):
+    """A limit on the size of files would also break the file that `coverage` writes."""
+    monkeypatch.delenv("COVERAGE_PROCESS_START", raising=False)
+
+
 def run(arguments, stdout=subprocess.PIPE, **options):
     command = [sys.executable, "-B", "-m", "splat_ls", *arguments.split()]
     return subprocess.run(command, stdout=stdout, stderr=subprocess.PIPE, encoding="utf-8", check=False, **options)
