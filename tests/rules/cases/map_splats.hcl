@@ -416,3 +416,19 @@ locals {
 #>                                   ^^^^^^^^^^^ warning unknown-attribute: With the default of `var.labels`, the elements have no `taem`
 #> manual: Use `labels.team`
 }
+
+### An index after the bare legacy splat of an object
+locals { a = { eu = { id = 1 } }.*[0].id }
+#>           ^^^^^^^^^^^^^^^^^^^^^ error map-splat: `{ eu = { id = 1 } }` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values({ eu = { id = 1 } })[0].id` (sorted by key)
+#> manual: Use `[for o in { eu = { id = 1 } } : o][0].id` (sorted by key)
+
+locals { a = { eu = { id = 1 } }.*["id"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^ error map-splat: `{ eu = { id = 1 } }` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `values({ eu = { id = 1 } })[*]["id"]` (for each element)
+
+### Steps after a legacy splat keep the keys that are read
+locals { a = [for key, owner in var.sites.*.tags["owner"] : "${key}=${owner}"] }
+#>                              ^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> manual: Use `{ for k, o in var.sites : k => o.tags["owner"] }` (keeps the keys)
+#> manual: Use `var.sites["owner"].tags`
