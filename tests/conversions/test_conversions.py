@@ -288,3 +288,24 @@ def test_an_idiom_stays_if_try_sees_other_elements_fail() -> None:
 )
 def test_formatting(old: str, new: str) -> None:
     assert rewrites(f"locals {{\n  {old}\n}}\n", {})[0][0] == f"locals {{\n  {new}\n}}\n"
+
+
+@pytest.mark.parametrize(
+    ("expression", "converted"),
+    [
+        ("[f$0or h in var.on : h]", []),
+        ("[f$0or h in var.list : [for nic in h.nics : nic.ports[h.port]]]", []),
+        ("var.any[$0*][0][1]", ["[for o in var.any : o[0][1]]"]),  # `.*.0.1` would hold the number 0.1.
+        ("try([[1], []].$0*.0[0], 2)", ["try([for o in [[1], []] : o[0]][0], 2)"]),
+    ],
+)
+def test_no_form_with_another_meaning(expression, converted):
+    assert rewrites(LOCAL % expression, FILES)[0] == [LOCAL % code for code in converted]
+
+
+def test_an_untyped_variable_that_is_null_by_default_may_be_one_value():
+    found = menu(LOCAL % "var.site[$0*].id", {"main.tf": 'variable "site" { default = null }'})
+    assert [action.title for action in found[:2]] == [
+        "Convert to a `for` expression (if it's a list)",
+        "Convert to a null check (if it's not a list)",
+    ]

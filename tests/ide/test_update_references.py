@@ -300,3 +300,9 @@ def test_values_are_kept(tmp_path):
     found = outputs(tmp_path)
     changed = [value for i, (_, value) in cases.items() if found.get(f"new{i}") != found[f"old{i}"]]
     assert not changed, "\n".join(changed)
+
+
+def test_broken_code_is_left_to_the_author():
+    title, files = update(files_with(KEYED, "{\n  a = [for o in X : o.input]\n  b =\n}"))
+    assert title == "Update 2 of 3 references to `terraform_data.x`"
+    assert "[for o in terraform_data.x : o.input]" in files["readers.tf"]

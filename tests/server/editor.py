@@ -56,6 +56,7 @@ class Editor:
         self.messages: list[str] = []
         self.registered: list[str] = []
         self.edits: list[Json] = []
+        self.edit_result: Json = {"applied": True}
         self.hint_refreshes = 0
         self._request_ids = count()
         self._answers: dict[int, Json] = {}
@@ -159,7 +160,7 @@ class Editor:
                 self._send({"id": message["id"], "result": None})
             case "workspace/applyEdit":
                 self.edits.append(params["edit"])
-                self._send({"id": message["id"], "result": {"applied": True}})
+                self._send({"id": message["id"], "result": self.edit_result})
             case "workspace/inlayHint/refresh":
                 self.hint_refreshes += 1
                 self._send({"id": message["id"], "result": None})

@@ -175,3 +175,15 @@ def places(file: File) -> list[tuple[str, list[slice]]]:
 
 def related_ranges(finding: Json) -> list[Json]:
     return [each["location"]["range"] for each in finding.get("relatedInformation", [])]
+
+
+def test_late_messages_about_a_closed_file_are_ignored(tmp_path):
+    file = Editor(tmp_path).open("main.tf", "locals { a = [for o in [].*.id : o] }")
+    file.close()
+    file.edit((0, 0, " "))
+    assert file.ask("definition", file.text.index("o]")) == file.actions(file.text.index("*")) == file.codes == []
+
+
+def test_a_value_that_is_too_deep_costs_no_other_finding(tmp_path):
+    file = Editor(tmp_path).open("main.tf", f"locals {{\n  a = {'upper(' * 200}1{')' * 200}\n  b = [].*.id\n}}\n")
+    assert file.codes == ["legacy-splat"]
