@@ -32,7 +32,13 @@ def hover(file, word):
 
 
 @pytest.mark.parametrize(
-    "value", ["{\n  b =\n  a = @\n}", "[\n  var.,\n  @,\n]", "concat(\n  var.,\n  @,\n)", "[\n  for h in @ :\n  h.\n]"]
+    "value",
+    [
+        "{\n  b =\n  a = @\n}",
+        "[\n  var.,\n  @,\n]",
+        "concat(\n  var.,\n  @,\n)",
+        "[\n  for h in @ :\n  h.\n]",
+    ],
 )
 @pytest.mark.parametrize(
     ("wrong", "right"),
@@ -81,6 +87,26 @@ def test_a_splat_keeps_its_hover_and_conversion(tmp_path):
     assert converted == file.text.replace("var.hosts[*].id", "[for host in var.hosts : host.id]")
 
 
+def test_the_body_of_a_loop_with_a_broken_source_keeps_its_splat_findings():
+    text = module("[for h in var. : {\n  a = var.by_name[*].id\n  b = h.nics.*.ip\n}]")
+    assert codes(text) == ["syntax-error", "map-splat", "legacy-splat"]
+
+
+@pytest.mark.parametrize(
+    ("source", "body"),
+    [("var.on ? var.hosts : []", "terraform_data.nat[0].id"), ("range(0)", "terraform_data.web[4].id")],
+)
+def test_a_broken_source_may_be_empty(source, body):
+    assert codes(module(f"[\n  for h in {source} :\n  {body}\n]")) == []
+    for length in range(len(source) + 1):
+        assert codes(module(f"[\n  for h in {source[:length]}\n  {body}\n]")) == ["syntax-error"]
+
+
+def test_a_loop_with_a_broken_source_is_not_converted(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module("[\n  for h in var.hosts\n  h.id\n]"))
+    assert file.actions(file.text.index("for h"), only=["refactor"]) == []
+
+
 def test_readers_know_the_intact_entries_and_allow_others():
     text = module("{\n  hosts = var.hosts\n  na\n}", "local.v0.hosts[*].zoen", "local.v0.name")
     assert codes(text) == ["syntax-error", "unknown-attribute"]
@@ -101,6 +127,7 @@ def test_a_hover_names_the_broken_line(tmp_path):
     [
         '[\n  sensitive("hunter2",\n  var.on\n]',
         '[\n  for h in var.hosts :\n  sensitive("hunter2"\n]',
+        '[\n  for h in sensitive(["hunter2"] :\n  h\n]',
         'sensitive({\n  hunter2 = "hunter2"\n  b =\n})',
         "{\n  a = var.key\n  (var.key) = 1\n  b =\n}",
         "[for k in [var.key] : {\n  a = k\n  b =\n}]",

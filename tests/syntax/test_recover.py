@@ -29,7 +29,12 @@ HOLES = {
     "loop body": "[\n  for o in x :\n  $0o.$0\n]",
     "no arrow": "{\n  for o in on ? x : y :\n  $0o.id$0\n}",
     "loop condition": "[\n  for o in x :\n  $0o.id\n  if can(o.)$0\n]",
-    "inner loop header": "{\n  $0a = [\n    for o in\n    o.id\n  ]$0\n  d = 1\n}",
+    "no source": "[\n  for o $0in$0\n  o.id\n]",
+    "no colon": "{\n  for k, o $0in on ? x : y$0\n  k => o\n}",
+    "source before the body": "[for o $0in var. :$0 {\n  id = o.id\n}]",
+    "source above a loop": "[\n  for o $0in x$0\n  [for p in o : p]\n]",
+    "argument of a source": "[\n  for o in f(\n    $0x.,$0\n    y\n  ) : o\n]",
+    "inner loop variable": "{\n  $0a = [\n    for o\n    o.id\n  ]$0\n  d = 1\n}",
 }
 
 
@@ -46,7 +51,7 @@ def test_holes(marked, newline):
     "value",
     [
         pytest.param("[1, x., 2]", id="one line"),
-        pytest.param("[\n  for o in\n  o.id\n]", id="loop header"),
+        pytest.param("[\n  for o\n  o.id\n]", id="loop variable"),
         pytest.param("[\n  for o in x :\n  o.id => o\n]", id="wrong brackets"),
         pytest.param("{\n  a =\n    b = 1\n  }\n  c = 1\n}", id="closes early"),
         pytest.param("[\n" + "  x.,\n" * 6 + "]", id="six holes"),
