@@ -22,7 +22,7 @@ from splat_ls.fixes.strings import string_fixes
 from splat_ls.intent.idioms import is_in_empty_join
 from splat_ls.intent.instance_keys import own_keys
 from splat_ls.intent.key_order import are_keys_read, is_used_by_position
-from splat_ls.intent.map_steps import index_of_map, is_ambiguous, is_position, picks_instance
+from splat_ls.intent.map_steps import index_of_map, is_ambiguous, is_position, picks_member
 from splat_ls.intent.nesting import is_nesting_wanted
 from splat_ls.intent.typos import attribute_names
 from splat_ls.semantic.splats import Splat
@@ -42,8 +42,8 @@ def map_splat_fixes(splat: Splat) -> Iterator[Fix | None]:
         yield own
     elif not site.each_steps and not site.rest:
         yield from _without_steps(splat)
-    elif picks_instance(splat):
-        yield from _one_instance(splat)
+    elif picks_member(splat):
+        yield from _one_member(splat)
     elif (at := index_of_map(splat)) is not None:
         fixes = _with_index(splat, at)
         if is_ambiguous(splat, at):
@@ -77,7 +77,7 @@ def _without_steps(splat: Splat) -> Iterator[Fix | None]:
     yield whole_map
 
 
-def _one_instance(splat: Splat) -> Iterator[Fix | None]:
+def _one_member(splat: Splat) -> Iterator[Fix | None]:
     """Yields the candidates for `map[*]["a"].id`, which works, and gives a list with one ID."""
     context = splat.context
     site = splat.site
@@ -85,11 +85,11 @@ def _one_instance(splat: Splat) -> Iterator[Fix | None]:
     key = (
         f'["{first.name}"]' if isinstance(first, AttributeStep) else splat.steps_code(site.marker + 1, site.marker + 2)
     )
-    instance = splat.source_code + key + splat.steps_code(site.marker + 2, site.each_end)
-    yield replace_node(context, f"[{instance}]{splat.steps_code(site.each_end)}")
+    member = splat.source_code + key + splat.steps_code(site.marker + 2, site.each_end)
+    yield replace_node(context, f"[{member}]{splat.steps_code(site.each_end)}")
     # Only drop the list if its place refuses a list, as `subnet_id` does. Elsewhere, that would change working code.
     if failures_at(context):
-        yield replace_node(context, instance)
+        yield replace_node(context, member)
 
 
 def _with_index(splat: Splat, at: int) -> Iterator[Fix | None]:

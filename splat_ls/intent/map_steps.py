@@ -13,12 +13,18 @@ from splat_ls.value.type import Kind
 from splat_ls.value.value import Value
 
 
-def picks_instance(splat: Splat) -> bool:
-    """Returns whether the step after the star is the key of a block's instance, as in `aws_subnet.a[*]["eu"].id`."""
+def picks_member(splat: Splat) -> bool:
+    """Returns whether the step after the star is a key of the map, as in `aws_subnet.a[*]["eu"].id`."""
     source = splat.source_value
-    if not source.is_instance_map or not splat.site.each_steps:
+    if not splat.site.each_steps:
         return False
     step = splat.site.each_steps[0]
+    if not source.is_instance_map:
+        # Only a computed key counts, as in `var.hosts[*][each.key]`. `role_of` has already judged a literal one.
+        if not isinstance(step, IndexStep) or step_name(step) is not None or is_position(splat, step):
+            return False
+        name = splat.context.value(step.key).data
+        return not (isinstance(name, str) and name in attribute_names(source.each))
     number = number_of(step)
     key = step_name(step) if number is None else str(number)
     if key in attribute_names(splat.in_plan.source_value):

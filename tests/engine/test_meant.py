@@ -34,6 +34,10 @@ MEANT = {
     "MAP@.id.0": "values(MAP)[0].id",
     "MAP@.nics.0.ip": "values(MAP)[*].nics[0].ip",
     "MAP@.nics[0].ip[1]": "values(MAP)[1].nics[0].ip",
+    '(MAP@.id)["a"]': 'MAP["a"].id',
+    "[for k in keys(MAP) : MAP[*][k].id]": "[for o in MAP : [o.id]]",
+    "[for k in keys(MAP) : MAP[*][k].nics]": "[for o in MAP : [o.nics]]",
+    "[for k in keys(MAP) : MAP[*][k]]": "[for o in MAP : [o]]",
     "(MAP@.id)[1]": "values(MAP)[1].id",
     'lookup(MAP@.id, "a", "")': 'MAP["a"].id',
     'lookup(MAP@, "a", null).id': 'MAP["a"].id',
@@ -108,8 +112,8 @@ def uses():
 def with_first_fix(code):
     text = BEFORE + code + AFTER
     for _, finding in findings_of({**FILES, "main.tf": text}):
-        if finding.severity.reaches(Severity.WARNING) and finding.fixes:
-            return apply_edits(text, finding.fixes[0].edits).removeprefix(BEFORE).removesuffix(AFTER)
+        if finding.severity.reaches(Severity.WARNING) and finding.advice:
+            return apply_edits(text, finding.advice.edits).removeprefix(BEFORE).removesuffix(AFTER)
     return code
 
 

@@ -432,3 +432,14 @@ locals { a = [for key, owner in var.sites.*.tags["owner"] : "${key}=${owner}"] }
 #>                              ^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
 #> manual: Use `{ for k, o in var.sites : k => o.tags["owner"] }` (keeps the keys)
 #> manual: Use `var.sites["owner"].tags`
+
+### A computed key after the star picks one member, unless it names an attribute
+locals { a = [for key in keys(var.sites) : var.sites[*][key].tags] }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> manual: Use `[var.sites[key].tags]`
+
+locals { a = var.sites[*][lower("TAGS")] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
+#> unsafe: Use `values(var.sites)[*][lower("TAGS")]`
+#> update: Use `[for o in var.sites : o[lower("TAGS")]]`
+#> manual: Use `{ for k, o in var.sites : k => o[lower("TAGS")] }` (keeps the keys)
