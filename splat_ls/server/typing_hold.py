@@ -3,6 +3,8 @@
 Half-typed code is often wrong: `each.value` may be about to become `each.value.zone`. So the first edit of an attribute
 records the findings that exist in all files. Any other finding is assumed to come from the typing, and is held back.
 The hold ends when the user pauses, saves or pastes several lines. Editing another attribute starts a new hold.
+
+A new syntax error waits for the end of all typing, because a block isn't closed until its last line is typed.
 """
 
 from __future__ import annotations
@@ -11,6 +13,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.lint.finding import PlacedFinding
+from splat_ls.lint.rule import Category
 from splat_ls.syntax.tree import Tree
 from splat_ls.text.record import Record
 from splat_ls.text.span import Offset, TextEdit
@@ -67,7 +70,10 @@ class TypingHold:
         self._old.pop(path, None)
 
     def let_through(self, path: str, findings: Sequence[PlacedFinding]) -> Sequence[PlacedFinding]:
-        """Records all findings of a file, and returns the findings that aren't held back."""
+        """Records the findings of a file, and returns the findings that aren't held back."""
+        if self.is_typing and path in self._latest:
+            # Don't record a new syntax error, or the next line's hold would take that error for an old finding.
+            findings = [placed for placed in findings if not _is_new_syntax_error(placed, self._latest[path])]
         keys = [_keys(placed) for placed in findings]
         self._latest[path] = set().union(*keys)
         if not self.is_typing:
@@ -80,6 +86,11 @@ class TypingHold:
 def pause_seconds(delay_seconds: float) -> float:
     """Returns how long the user must pause for typing to end. With a delay of 0, nothing is held back."""
     return min(_PAUSE_IN_DELAYS * delay_seconds, _MAX_PAUSE_SECONDS)
+
+
+def _is_new_syntax_error(placed: PlacedFinding, known: set[_Key]) -> bool:
+    _, finding = placed
+    return finding.category is Category.SYNTAX and known.isdisjoint(_keys(placed))
 
 
 def _keys(placed: PlacedFinding) -> list[_Key]:

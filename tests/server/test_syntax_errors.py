@@ -60,6 +60,18 @@ async def test_an_error_waits_for_the_end_of_typing(tmp_path, monkeypatch):
     await editor.until(lambda: file.codes == ERROR * 2)
 
 
+@pytest.mark.parametrize("before", ["", 'output "a" {\n'])
+async def test_an_unclosed_block_does_not_flicker_while_its_lines_are_typed(tmp_path, monkeypatch, before):
+    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 1}})
+    file = await opened(editor, before)
+    for key in 'output "a" {\nvalue = 1\nsensitive = true\n'.removeprefix(before):
+        file.edit((len(file.text), len(file.text), key))
+        assert await checked(editor, file) == [], file.text
+    file.save()
+    await editor.until(lambda: file.codes == ERROR)
+
+
 @pytest.mark.parametrize("name", ["terraform.tfvars", "envs/prod.tfvars"])
 def test_an_open_tfvars_file_gets_an_underline_instead_of_a_message(tmp_path, name):
     write(tmp_path, {name: VALUES, "main.tf": 'variable "names" {}'})
