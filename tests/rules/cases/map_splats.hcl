@@ -443,3 +443,9 @@ locals { a = var.sites[*][lower("TAGS")] }
 #> unsafe: Use `values(var.sites)[*][lower("TAGS")]`
 #> update: Use `[for o in var.sites : o[lower("TAGS")]]`
 #> manual: Use `{ for k, o in var.sites : k => o[lower("TAGS")] }` (keeps the keys)
+
+### A long name isn't cut
+resource "terraform_data" "application_load_balancer_public_listener" { for_each = var.tags }
+locals { a = keys(terraform_data.application_load_balancer_public_listener[*]) }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.application_load_balancer_public_listener` is a map, so `[*]` wraps it in a one-element list
+#> manual: Use `terraform_data.application_load_balancer_public_listener`
