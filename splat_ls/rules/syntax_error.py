@@ -22,7 +22,7 @@ class InvalidSyntax(Rule):
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 
-    `fix` skips the broken code, and prints a warning.
+    `fix` changes nothing in the broken code, and prints a warning.
     """
 
     code = "syntax-error"

@@ -74,6 +74,12 @@ def test_a_value_without_its_brace_does_not_take_the_later_arguments(value):
     assert [(other.code, other.best_fix) for other in others] == [("legacy-splat", None)] * value.count("*")
 
 
+@pytest.mark.parametrize("rest", ["", "  sensitive = true\n"])
+def test_a_value_without_its_last_brace_keeps_its_splats(rest):
+    text = DECLARATIONS + f'output "a" {{\n  value = {{\n    ids = var.by_name[*].id\n{rest}}}\n'
+    assert codes(text) == ["syntax-error", "map-splat"]
+
+
 def test_a_fix_keeps_the_keys_that_a_broken_line_may_read():
     block = 'resource "terraform_data" "site" { for_each = var.by_name }\n'
     finding, _ = check(block + module("{\n  for k, v in terraform_data.site[*] :\n  k => v.\n}"))
@@ -88,8 +94,8 @@ def test_a_splat_keeps_its_hover_and_conversion(tmp_path):
 
 
 def test_the_body_of_a_loop_with_a_broken_source_keeps_its_splat_findings():
-    text = module("[for h in var. : {\n  a = var.by_name[*].id\n  b = h.nics.*.ip\n}]")
-    assert codes(text) == ["syntax-error", "map-splat", "legacy-splat"]
+    text = module("[for h in var. : {\n  a = var.by_name[*].id\n  b = h.nics.*.ip\n  c = var.hosts[*].zoen\n}]")
+    assert codes(text) == ["syntax-error", "map-splat", "legacy-splat", "unknown-attribute"]
 
 
 @pytest.mark.parametrize(

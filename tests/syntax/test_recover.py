@@ -32,6 +32,7 @@ HOLES = {
     "no source": "[\n  for o $0in$0\n  o.id\n]",
     "no colon": "{\n  for k, o $0in on ? x : y$0\n  k => o\n}",
     "source before the body": "[for o $0in var. :$0 {\n  id = o.id\n}]",
+    "loop in a source": "[\n  for o $0in [for p in x : p if p !=$0\n  { id = o }\n]",
     "source above a loop": "[\n  for o $0in x$0\n  [for p in o : p]\n]",
     "argument of a source": "[\n  for o in f(\n    $0x.,$0\n    y\n  ) : o\n]",
     "inner loop variable": "{\n  $0a = [\n    for o\n    o.id\n  ]$0\n  d = 1\n}",
