@@ -37,8 +37,8 @@ def _abridged(text: str) -> str:
             head = _abridged(text[: source.end])
             starts = [source.end, *(step.start for step in steps if isinstance(step, AttributeStep))]
             start = next((at for at in starts if len(head) + len(text) - at <= _MAX_CODE), starts[-1])
-            is_one_name = isinstance(steps[-1], AttributeStep)
-            if is_one_name or len(text) - start <= _MAX_CODE:
+            ends_in_attribute = isinstance(steps[-1], AttributeStep)
+            if ends_in_attribute or len(text) - start <= _MAX_CODE:
                 return head + text[start:] if start == source.end else f"{head}…{text[start + 1 :]}"
     return f"{text[: _MAX_CODE - 1]}…"
 
