@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { step, withWorkbench } from "./workbench.mjs";
+import { openActions, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -21,6 +21,7 @@ output "inputs" { value = terraform_data.worker[*].input }
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const editor = page.locator(".monaco-editor .view-lines");
   const line = (text) => editor.locator(".view-line", { hasText: text });
+  const lightBulb = page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first();
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
   const toast = (text) => page.locator(".notification-toast", { hasText: text });
   const configure = (settings) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(settings));
@@ -46,9 +47,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   step("hover");
 
   await error.click({ force: true });
-  // Until the light bulb appears, VS Code's request for it can cancel the one for the menu.
-  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
-  await page.keyboard.press("Control+.");
+  await lightBulb.waitFor();
+  await openActions(page);
   const fix = page.locator(".action-widget .monaco-list-row", { hasText: "values(terraform_data.web)[*].id" }).first();
   await fix.waitFor();
   await picture("fixes");
@@ -102,8 +102,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.locator(".monaco-hover", { hasText: "has no such attribute" }).waitFor();
   await picture("tfvars");
   await warning.click({ force: true });
-  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
-  await page.keyboard.press("Control+.");
+  await lightBulb.waitFor();
+  await openActions(page);
   await page.locator(".action-widget .monaco-list-row", { hasText: "Ignore `ignored-attribute`" }).waitFor();
   await picture("tfvars-fixes");
   await page.locator(".action-widget .monaco-list-row", { hasText: "Use `replicas`" }).click();
@@ -117,8 +117,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await line("worker[*].input").waitFor();
   await error.waitFor();
   await line('"worker"').getByText("for_each").click();
-  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
-  await page.keyboard.press("Control+.");
+  await lightBulb.waitFor();
+  await openActions(page);
   await page.locator(".action-widget .monaco-list-row", { hasText: "to `terraform_data.worker`" }).click();
   await toast("To avoid being destroyed").getByRole("button", { name: "OK" }).waitFor();
   await picture("moved");

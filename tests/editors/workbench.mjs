@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 
-export const { chromium } = await import(path.join(process.env.VSCODE, "node_modules/playwright-core/index.mjs"));
+export const { chromium, errors } = await import(path.join(process.env.VSCODE, "node_modules/playwright-core/index.mjs"));
 const node = process.execPath;
 const codeServer = path.join(process.env.VSCODE, "node_modules/code-server/out/node/entry.js");
 
@@ -70,6 +70,29 @@ export async function withWorkbench({ vsix, install, module, pictures, neighbors
     server.kill();
     await once(server, "exit");
     rmSync(home, { recursive: true, maxRetries: 20 });
+  }
+}
+
+/**
+ * Opens the menu of code actions at the cursor.
+ *
+ * If no menu appears, the keys are pressed once more, because VS Code can drop the menu's request.
+ * That happens when an automatic request overlaps it, and VS Code sends two of those after a click.
+ * Waiting for the light bulb isn't enough, because it appears after the first of the two.
+ */
+export async function openActions(page) {
+  const menu = page.locator(".action-widget .monaco-list-row").first();
+  await page.keyboard.press("Control+.");
+  try {
+    await menu.waitFor({ timeout: 10_000 });
+  } catch (error) {
+    if (!(error instanceof errors.TimeoutError)) {
+      throw error;
+    }
+    console.log("# The menu of code actions didn't open. Trying once more.");
+    await page.keyboard.press("Escape"); // In a menu that has just opened, Ctrl+. would apply the first action.
+    await page.keyboard.press("Control+.");
+    await menu.waitFor();
   }
 }
 
