@@ -77,8 +77,8 @@ export async function withWorkbench({ vsix, install, module, pictures, neighbors
  * Opens the menu of code actions at the cursor.
  *
  * If no menu appears, the keys are pressed once more, because VS Code can drop the menu's request.
- * That happens when an automatic request overlaps it, and VS Code sends two of those after a click.
- * Waiting for the light bulb isn't enough, because it appears after the first of the two.
+ * That happens when an automatic request for the light bulb overlaps the menu's request.
+ * Waiting for the bulb isn't enough: a click causes two automatic requests, and the bulb appears after the first.
  */
 export async function openActions(page) {
   const menu = page.locator(".action-widget .monaco-list-row").first();
