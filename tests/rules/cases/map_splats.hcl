@@ -449,3 +449,10 @@ resource "terraform_data" "application_load_balancer_public_listener" { for_each
 locals { a = keys(terraform_data.application_load_balancer_public_listener[*]) }
 #>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.application_load_balancer_public_listener` is a map, so `[*]` wraps it in a one-element list
 #> manual: Use `terraform_data.application_load_balancer_public_listener`
+
+### A typo after the bare legacy splat of one object
+locals { a = { name = "web", zone = "eu" }.*[0].nmae }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `({ name = "web", zone = "eu" }[*])[0].nmae`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ name = "web", zone = "eu" }.*[0]` has no `nmae`
+#> unsafe: Use `{ name = "web", zone = "eu" }.*[0].name`
