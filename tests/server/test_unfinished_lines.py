@@ -108,8 +108,33 @@ def test_a_broken_source_may_be_empty(source, body):
         assert codes(module(f"[\n  for h in {source[:length]}\n  {body}\n]")) == ["syntax-error"]
 
 
-def test_a_loop_with_a_broken_source_is_not_converted(tmp_path):
-    file = Editor(tmp_path).open("main.tf", module("[\n  for h in var.hosts\n  h.id\n]"))
+@pytest.mark.parametrize("separator", ["\n  ", " "])
+@pytest.mark.parametrize("condition", ["if", "if h.", 'if h.id == "a', "if can(h.id"])
+def test_the_body_of_a_loop_with_a_broken_condition_keeps_its_splats(tmp_path, separator, condition):
+    body = "{\n    a = var.by_name[*].id\n    b = var.hosts[*].id\n  }"
+    file = Editor(tmp_path).open("main.tf", module(f"[\n  for h in var.hosts : {body}{separator}{condition}\n]"))
+    assert file.codes == ["map-splat", "syntax-error"]
+    assert "[for o in var.hosts : o.id]" in hover(file, "*")
+
+
+@pytest.mark.parametrize(
+    ("source", "body", "condition"),
+    [
+        ("var.hosts", "terraform_data.nat[0].id", "var.on"),
+        ("var.hosts", "var.ports[*].number", "var.ports != null"),
+        ("[{ nics = [{ ip = 1 }] }, {}]", "h.nics[*].ip", "can(h.nics)"),
+    ],
+)
+def test_a_broken_condition_may_guard_the_body(source, body, condition):
+    ports = 'variable "ports" {\n  type = list(object({ number = number }))\n  default = null\n}\n'
+    loop = f"[\n  for h in {source} :\n  {body}\n  if {condition}"
+    assert codes(ports + module(f"{loop}\n]")) == []
+    assert codes(ports + module(f"{loop} &&\n]")) == ["syntax-error"]
+
+
+@pytest.mark.parametrize("rest", ["\n  h.id", " : h.id\n  if h."])
+def test_a_loop_with_a_broken_source_or_condition_is_not_converted(tmp_path, rest):
+    file = Editor(tmp_path).open("main.tf", module(f"[\n  for h in var.hosts{rest}\n]"))
     assert file.actions(file.text.index("for h"), only=["refactor"]) == []
 
 
@@ -128,9 +153,15 @@ def test_a_hover_names_the_broken_line(tmp_path):
     assert "zone = string" in hover(file, "h in")
 
 
+def test_a_hover_names_the_last_line_of_an_entry_that_ends_too_early(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module("[\n  var.on ?\n  var.hosts :\n]"))
+    assert hover(file, "var.on") == "Line 10 doesn't parse, so this code isn't checked"
+
+
 @pytest.mark.parametrize(
     "value",
     [
+        '[\n  for h in var.hosts : h\n  if h.id == sensitive("hunter2"\n]',
         '[\n  sensitive("hunter2",\n  var.on\n]',
         '[\n  for h in var.hosts :\n  sensitive("hunter2"\n]',
         '[\n  for h in sensitive(["hunter2"] :\n  h\n]',
