@@ -19,6 +19,7 @@ variable "on" { default = false }
 resource "terraform_data" "web" { count = 2 }
 resource "terraform_data" "nat" { count = var.on ? 1 : 0 }
 """
+PORTS = 'variable "ports" {\n  type = list(object({ number = number }))\n  default = null\n}\n'
 
 
 def module(*values):
@@ -126,10 +127,32 @@ def test_the_body_of_a_loop_with_a_broken_condition_keeps_its_splats(tmp_path, s
     ],
 )
 def test_a_broken_condition_may_guard_the_body(source, body, condition):
-    ports = 'variable "ports" {\n  type = list(object({ number = number }))\n  default = null\n}\n'
     loop = f"[\n  for h in {source} :\n  {body}\n  if {condition}"
-    assert codes(ports + module(f"{loop}\n]")) == []
-    assert codes(ports + module(f"{loop} &&\n]")) == ["syntax-error"]
+    assert codes(PORTS + module(f"{loop}\n]")) == []
+    assert codes(PORTS + module(f"{loop} &&\n]")) == ["syntax-error"]
+
+
+@pytest.mark.parametrize(
+    ("loop", "sentence"),
+    [
+        ("h in var.hosts : h.id", "A list with the `id` of each element of `var.hosts`, unless it's filtered out"),
+        ("h in var.hosts : h", "A list with only the elements of `var.hosts` that pass the filter"),
+        (
+            "h in [{ a = 1 }, {}] : h.a",
+            "A list with the `a` of each element of `[{ a = 1 }, {}]`, unless it's filtered out",
+        ),
+    ],
+)
+def test_the_hover_of_a_loop_does_not_guess_its_broken_condition(tmp_path, loop, sentence):
+    file = Editor(tmp_path).open("main.tf", module(f"[\n  for {loop}\n  if can(h.\n]"))
+    assert hover(file, "for ").partition("\n")[0] == sentence
+
+
+@pytest.mark.parametrize(("condition", "may_fail"), [("var.on", True), ("var.ports !=", False)])
+def test_a_hover_does_not_warn_of_a_null_that_a_broken_condition_may_rule_out(tmp_path, condition, may_fail):
+    loop = f"[\n  for h in var.hosts : var.ports[*].number\n  if {condition}\n]"
+    file = Editor(tmp_path).open("main.tf", PORTS + module(loop))
+    assert ("Fails when" in hover(file, "*")) is may_fail
 
 
 @pytest.mark.parametrize("rest", ["\n  h.id", " : h.id\n  if h."])

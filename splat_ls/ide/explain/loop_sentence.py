@@ -26,7 +26,7 @@ from splat_ls.ide.explain.wording import (
 from splat_ls.semantic.context import NodeContext
 from splat_ls.splat.from_for import steps_from
 from splat_ls.splat.loop_variables import element_noun
-from splat_ls.syntax.nodes import Call, Conditional, Expression, For, Object, Variable, reads_loop, unwrap
+from splat_ls.syntax.nodes import Broken, Call, Conditional, Expression, For, Object, Variable, reads_loop, unwrap
 from splat_ls.text.record import Record
 
 _WORD: Final = re.compile(r"([a-z]{3,}_)*[a-z]{3,}[a-rt-z](?<!ed)")
@@ -231,10 +231,11 @@ def _subset(loop: _Loop, condition: Expression, noun: str) -> str:
     """Describes a loop that only filters: `[for o in x : o if …]` or `{ for k, v in x : k => v if … }`."""
     source = quoted_code(loop.source)
     members = f"{noun} of {source}" if source else noun
-    if not reads_loop(condition, loop.node):
-        return f"all {members}{_filter([loop])}"
-    if code := loop.code(condition):
-        return f"only the {members} where {code}"
+    if not isinstance(condition, Broken):
+        if not reads_loop(condition, loop.node):
+            return f"all {members}{_filter([loop])}"
+        if code := loop.code(condition):
+            return f"only the {members} where {code}"
     return f"only the {members} that pass the filter"
 
 
@@ -300,6 +301,8 @@ def _filter(loops: Sequence[_Loop]) -> str:
         return ""
     outermost = loops[0]
     condition = conditions[0]
+    if isinstance(condition, Broken):
+        return _FILTERED
     code = outermost.code(condition)
     # A condition that ignores the loop variables keeps all elements or none: `for k, v in x : k => v if var.create`.
     if condition is outermost.node.condition and not reads_loop(condition, outermost.node):

@@ -79,6 +79,8 @@ def find_for_each_mistake(for_each: NodeContext) -> Mistake | None:
 
 def find_caveat(context: NodeContext) -> str | None:
     """Returns a sentence about the inputs that make a splat or `x[0]` fail, like "Fails when `var.disks` is null"."""
+    if context.has_broken_condition:
+        return None
     for splat in splats(first_environment(context)):
         # The rule `nullable-list-splat` uses the same test, so the hover agrees with its findings.
         if may_splat_null(splat):
@@ -144,7 +146,7 @@ def _first_mistake(context: NodeContext, *, has_advice: bool) -> Mistake | None:
             return from_finding(subject, finding, fails=False)
 
     for site in sites:
-        if _makes_fail(site, context):
+        if _makes_fail(site, context) and not site.context.has_broken_condition:
             # Describe a failure that has no finding. Either the author expects it, as in `try(local.mixed[*].id, [])`,
             # or its cause is reported elsewhere.
             return Mistake(describe(site))
