@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { openActions, step, withWorkbench } from "./workbench.mjs";
+import { openActions, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -28,9 +28,9 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   mkdirSync(path.join(folder, ".vscode"));
 
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" }).dblclick();
-  const error = page.locator(".squiggly-error");
+  const error = squiggle(page, "error");
   await error.waitFor();
-  await page.locator(".squiggly-info").waitFor();
+  await squiggle(page, "info").waitFor();
   const serverProcess = () => Number(execFileSync("pgrep", ["--full", `${path.dirname(folder)}/extensions/.*/${server}$`]));
   assert.ok(serverProcess() > 0);
   step(`findings, from ${server}`);
@@ -71,6 +71,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.keyboard.press("Control+End");
   await page.keyboard.type("locals {\nnames = var.disks[*].");
   await page.locator(".suggest-widget .monaco-list-row", { hasText: "name" }).waitFor();
+  await page.locator(".squiggly-error").nth(1).waitFor(); // The unfinished line is underlined after a pause.
   await picture("completion");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Control+/");
@@ -97,7 +98,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   writeFileSync(path.join(folder, "prod.tfvars"), 'on = false\nservices = {\n  web = { image = "web", replica = 3 }\n}\n');
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "prod.tfvars" }).dblclick();
   await line("replica = 3").waitFor();
-  const warning = page.locator(".squiggly-warning");
+  const warning = squiggle(page, "warning");
   await warning.hover({ force: true });
   await page.locator(".monaco-hover", { hasText: "has no such attribute" }).waitFor();
   await picture("tfvars");
@@ -135,7 +136,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
     await page.waitForTimeout(500);
   } while (!(await mode.count())); // Again, if the setting wasn't there yet.
   await page.keyboard.type("locals {\nids = var.hosts.*.id");
-  const legacy = page.locator(".squiggly-info");
+  const legacy = squiggle(page, "info");
   await legacy.waitFor();
   step("unsaved document");
 
@@ -171,7 +172,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
 
   await inExplorer("envs").click();
   await inExplorer("test.tfvars").dblclick();
-  await page.locator(".squiggly-error, .squiggly-warning").waitFor();
+  await squiggle(page, "error").or(squiggle(page, "warning")).first().waitFor();
   step("findings in a tfvars file, before any other file is opened");
 
   write("envs/test.tfvars", 'env = "dev"\n');

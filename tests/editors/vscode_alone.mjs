@@ -4,17 +4,16 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { step, withWorkbench } from "./workbench.mjs";
+import { squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [install, uninstall, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
-const settings = { "editor.wordBasedSuggestions": "off" };
 
-await withWorkbench({ install, module, pictures, settings }, async (page, folder, shell) => {
+await withWorkbench({ install, module, pictures }, async (page, folder, shell) => {
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
   const open = (name) => page.locator(".explorer-folders-view .monaco-list-row", { hasText: name }).dblclick();
   const configure = (changed) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(changed));
-  const error = page.locator(".squiggly-error");
+  const error = squiggle(page, "error");
   mkdirSync(path.join(folder, ".vscode"));
   writeFileSync(path.join(folder, "zones.tf"), "");
 
@@ -60,7 +59,7 @@ await withWorkbench({ install, module, pictures, settings }, async (page, folder
   step("alone if that extension's server is off");
 
   configure({ "splatLs.standalone": true, "splatLs.rules.syntax-error": "warning" });
-  await page.locator(".squiggly-warning").waitFor();
+  await squiggle(page, "warning").waitFor();
   await suggests("list(string)");
   step("the user's settings win");
 

@@ -24,6 +24,7 @@ const QUIET = {
   "editor.stickyScroll.enabled": false,
   "editor.accessibilitySupport": "off",
   "editor.hover.delay": 100,
+  "editor.wordBasedSuggestions": "off",
 };
 
 export const step = (name) => console.log(`ok - ${name} (${Math.round(performance.now() / 1000)} s)`);
@@ -71,6 +72,16 @@ export async function withWorkbench({ vsix, install, module, pictures, neighbors
     await once(server, "exit");
     rmSync(home, { recursive: true, maxRetries: 20 });
   }
+}
+
+/**
+ * Locates the first underline of a severity: `error`, `warning` or `info`. It's only "detached" once all of them are gone.
+ *
+ * A locator must not match several underlines, or Playwright throws instead of waiting.
+ * Their number depends on timing, because a pause in typing shows the syntax error of the unfinished line.
+ */
+export function squiggle(page, severity) {
+  return page.locator(`.squiggly-${severity}`).first();
 }
 
 /**
