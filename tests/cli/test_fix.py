@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from splat_ls.cli.atomic import write_text
-from splat_ls.fixes.fix import proven
+from splat_ls.fixes.fix import as_unsafe
 from splat_ls.fixes.replace import replace_node
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
@@ -202,7 +202,7 @@ def test_a_fix_whose_finding_comes_back_is_not_written(splat_ls, monkeypatch):
     def check(_rule, attribute):
         for _, context in attribute.nodes(Traversal):
             if context.text == "var.a":
-                yield Violation(context, "Again", fixes=[proven(replace_node(context, "sort(var.a)"))])
+                yield Violation(context, "Again", fixes=[as_unsafe(replace_node(context, "sort(var.a)"))])
 
     monkeypatch.setattr(TypeMismatch, "check", check)
     monkeypatch.setattr(TypeMismatch, "severity", Severity.INFORMATION)  # Validation only looks for mistakes.

@@ -2,7 +2,7 @@
 
 import pytest
 
-from splat_ls.lint.checker import check_once
+from splat_ls.lint.checker import check_file
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
@@ -20,10 +20,10 @@ class Crashing(Rule):
 def test_a_bug_is_raised_unless_the_caller_handles_it():
     module = module_of("locals { a = var.hosts[*] }\n")
     with pytest.raises(LookupError):
-        check_once(module.files["main.tf"], module, Settings(), [Crashing()])
+        check_file(module.files["main.tf"], module, Settings(), [Crashing()])
 
 
 def test_a_limit_is_no_bug():
     module = module_of('resource "terraform_data" "a" { count = 5001 }\nlocals { a = terraform_data.a.*.id }\n')
-    (finding,) = check_once(module.files["main.tf"], module, Settings(), RULES)
+    (finding,) = check_file(module.files["main.tf"], module, Settings(), RULES)
     assert finding.code == "legacy-splat"

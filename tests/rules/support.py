@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from splat_ls.lint.checker import check_once
+from splat_ls.lint.checker import check_file
 from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Rule
 from splat_ls.lint.settings import Settings, Severity
@@ -23,7 +23,7 @@ def findings_of(files: dict[str, str], rule: Rule | None = None, path: str = "ma
     module = module_of(files)
     tree = module.files.get(path) or Tree.of(files[path])
     settings = Settings({rule.code: Severity.INFORMATION} if rule and rule.severity is Severity.OFF else {})
-    findings = check_once(tree, module, settings, RULES)
+    findings = check_file(tree, module, settings, RULES)
     return [(tree.document.line_at(finding.span.start), finding) for finding in findings]
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.ide.code_actions import actions
-from splat_ls.lint.checker import check_once
+from splat_ls.lint.checker import check_file
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
 from splat_ls.syntax.tree import Tree
@@ -27,7 +27,7 @@ def findings(value: str, argument: str = "subnet_ids") -> tuple[list[str], list[
     before = f'{MODULE}resource "aws_new" "x" {{\n  {argument} = '
     text = f"{before}{value}\n}}\n"
     tree, module = Tree.of(text), module_of(text)
-    found = check_once(tree, module, Settings(), RULES)
+    found = check_file(tree, module, Settings(), RULES)
     offered = actions("main.tf", tree, module, found, Span(len(before), len(before)), ["quickfix"])
     results = [apply_edits(text, action.edits["main.tf"]) for action in offered if "ignore[" not in str(action.edits)]
     return [each.code for each in found], [each[len(before) : -3] for each in results]

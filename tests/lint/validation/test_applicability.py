@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.fixes.fix import Fix
-from splat_ls.lint.checker import check_once
+from splat_ls.lint.checker import check_file
 from splat_ls.lint.rule import Rule, type_violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.text.span import TextEdit, apply_edits
@@ -140,7 +140,7 @@ class Unclosed(Rule):
 
 def test_no_rule_can_break_the_syntax():
     module = module_of("locals { a = upper([]) }\n")
-    (finding,) = check_once(module.files["main.tf"], module, Settings(), [Unclosed()])
+    (finding,) = check_file(module.files["main.tf"], module, Settings(), [Unclosed()])
     assert finding.menu == ()
 
 
