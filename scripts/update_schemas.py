@@ -20,9 +20,9 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, NamedTuple, TypeAlias
 
-from splat_ls.schemas.table import TOKEN, major_of, provider_name
+from splat_ls.terraform.schemas.table import TOKEN, major_of, provider_name
 
-SCHEMAS = Path(__file__).parents[1] / "splat_ls" / "schemas"
+SCHEMAS = Path(__file__).parents[1] / "splat_ls" / "terraform" / "schemas"
 
 ROW = re.compile(r"^\| (\S+/\S+) \| (.+) \| (\S+) \|$", re.MULTILINE)
 """A provider in the README: its source, its versions, and the month in which the newest schema was generated."""

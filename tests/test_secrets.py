@@ -8,8 +8,8 @@ import shlex
 
 import pytest
 
-from tests.cli.conftest import CommandLine
-from tests.server.editor import Editor
+from tests.support.command_line import CommandLine
+from tests.support.editor import Editor
 
 MARKER = "hunter2"
 DATA = '{ hunter2 = { hunter2 = "hunter2" } }'

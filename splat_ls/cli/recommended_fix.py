@@ -11,7 +11,7 @@ from typing import Final
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.report import Report, shown_path
 from splat_ls.cli.targets import STDIN
-from splat_ls.sources.file_names import is_unnamed_pipe
+from splat_ls.terraform.index.file_names import is_unnamed_pipe
 
 _MAX_PATHS: Final = 5
 """More paths are replaced by a word to fill in. Their common folder won't do, because it may have unchecked files."""

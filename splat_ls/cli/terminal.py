@@ -9,8 +9,8 @@ from typing import TypeAlias
 
 import click
 
-from splat_ls.text.markup import visible
-from splat_ls.text.record import Record
+from splat_ls.base.markup import visible
+from splat_ls.base.record import Record
 
 
 class Styled(Record):

@@ -1,1 +1,1 @@
-"""The core of the linter: running rules, findings, fix validation and suppression."""
+"""The framework that rules are written in. A rule's author starts at `rule.py`."""

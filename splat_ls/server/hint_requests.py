@@ -10,14 +10,14 @@ from typing import TypeAlias
 
 from lsprotocol import types
 
+from splat_ls.base.span import Offset, Span
+from splat_ls.hcl.syntax.items import PlacedAttribute
+from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.inlay_hints import InlayHint, inlay_hint
 from splat_ls.server import to_lsp
 from splat_ls.server.file import File
 from splat_ls.server.notices import Notices
 from splat_ls.server.scheduler import Scheduler
-from splat_ls.syntax.items import PlacedAttribute
-from splat_ls.syntax.tree import Tree
-from splat_ls.text.span import Offset, Span
 from splat_ls.workspace.workspace import Workspace
 
 _Answer: TypeAlias = asyncio.Future[list[InlayHint]]

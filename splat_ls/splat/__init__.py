@@ -1,1 +1,1 @@
-"""Splats in their normal form, and how to write them in other ways."""
+"""Start here: how splats are reported (`rules/`), repaired (`fixes/`), converted (`convert/`) and explained."""

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.conftest import CommandLine
+from tests.support.command_line import CommandLine
 
 OLD = "locals {\n  ids = var.hosts.*.id\n}\n"
 HOSTS = 'variable "hosts" {}\n'

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.server.editor import Editor
+from tests.support.editor import Editor
 
 TOO_MANY = " 1 called module has over 100 nested calls, which are checked without their arguments."
 NAME = 'variable "name" {}\n'

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from splat_ls.rules.fails_when_off import FailsWhenOff
+from splat_ls.typecheck.rules.fails_when_off import FailsWhenOff
 
 RAISED = {".splat-ls.toml": '[rules]\nfails-when-off = "warning"\n'}
 ON = 'variable "v" { default = true }\n'

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from splat_ls.rules import RULES
-from tests.cli.conftest import CommandLine
+from tests.support.command_line import CommandLine
 
 FILES = {
     "net/a b.tf": 'resource "aws_subnet" "private" {\n  for_each = var.subnets\n}\n\nlocals {\n'

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.server.editor import Editor
+from tests.support.editor import Editor
 from tests.support.terraform import failing_plans, write
 
 SWITCH = 'variable "on" { default = true }\nresource "terraform_data" "a" { count = var.on ? 1 : 0 }\n'

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.conftest import CommandLine
+from tests.support.command_line import CommandLine
 
 COMMON = 'output "ids" {\n  value = terraform_data.a.*.id\n}\noutput "first" {\n  value = terraform_data.a.*.id[0]\n}\n'
 FIXED = COMMON.replace(".*.id[0]", "[0].id").replace(".*.id", "[*].id")

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.rules.support import files_of
+from tests.support.findings import files_of
 
 WHOLE = "terraform {}\n"
 DECLARATIONS = """

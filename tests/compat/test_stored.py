@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from tests.cli.conftest import CommandLine
 from tests.compat.conftest import HERE
+from tests.support.command_line import CommandLine
 
 BASELINES = ("baseline-version-1.json", "baseline-list.json")
 

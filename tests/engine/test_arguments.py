@@ -6,8 +6,8 @@ from itertools import product
 
 import pytest
 
-from tests.cli.conftest import CommandLine
-from tests.rules.support import findings_of
+from tests.support.command_line import CommandLine
+from tests.support.findings import findings_of
 from tests.support.terraform import failing_plans, write
 
 TYPES = [

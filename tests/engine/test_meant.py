@@ -5,9 +5,9 @@ from itertools import product
 
 import pytest
 
+from splat_ls.base.span import apply_edits
 from splat_ls.lint.settings import Severity
-from splat_ls.text.span import apply_edits
-from tests.rules.support import findings_of
+from tests.support.findings import findings_of
 from tests.support.terraform import outputs, write
 
 MEANT = {

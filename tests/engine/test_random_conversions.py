@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.syntax.items import is_invalid
-from splat_ls.syntax.nodes import Traversal, walk
-from splat_ls.syntax.parser import parse_expression
-from tests.conversions.support import rewrites
+from splat_ls.hcl.syntax.items import is_invalid
+from splat_ls.hcl.syntax.nodes import Traversal, walk
+from splat_ls.hcl.syntax.parser import parse_expression
 from tests.support.engine import SEED
 from tests.support.hosts import FILES, inputs
+from tests.support.rewrites import rewrites
 from tests.support.terraform import outputs, write
 
 COUNT = 1200

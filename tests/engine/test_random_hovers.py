@@ -9,14 +9,14 @@ from random import Random
 
 import pytest
 
-from splat_ls.evaluate.evaluate import evaluate
-from splat_ls.ide.explain.hover_text import hover_text
-from splat_ls.ide.hover import hover
-from splat_ls.syntax.nodes import Call, Object, Tuple, Variable, key_name
-from splat_ls.syntax.parser import parse_expression
-from tests.module.support import module_of, module_with_environments
+from splat_ls.hcl.evaluate.evaluate import evaluate
+from splat_ls.hcl.syntax.nodes import Call, Object, Tuple, Variable, key_name
+from splat_ls.hcl.syntax.parser import parse_expression
+from splat_ls.ide.hover.at_cursor import hover
+from splat_ls.ide.hover.hover_text import hover_text
 from tests.support.answer import scope_of
 from tests.support.engine import SEED, ask
+from tests.support.modules import module_of, module_with_environments
 from tests.support.random_expressions import LOCALS, random_expression, random_expressions
 from tests.support.terraform import planned_inputs, write
 

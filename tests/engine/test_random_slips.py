@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.syntax.parse_errors import ParseErrorKind, parse_errors
-from splat_ls.syntax.tree import Tree
+from splat_ls.hcl.syntax.parse_errors import ParseErrorKind, parse_errors
+from splat_ls.hcl.syntax.tree import Tree
 from tests.support.engine import SEED, binary
 
 ROOT = Path(__file__).parents[2]

@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from tests.rules.support import findings_of
 from tests.support.engine import SEED
+from tests.support.findings import findings_of
 from tests.support.terraform import failing_plans, write
 
 pytestmark = pytest.mark.engine

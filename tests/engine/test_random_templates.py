@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from tests.rules.support import findings_of
 from tests.support.engine import SEED, ask
+from tests.support.findings import findings_of
 
 VALUES = ['"a"', "2", "true", "null", "[]", '["a", "b"]', '{ ip = "a" }', '[{ ip = "a" }]', '{ web = { ip = "a" } }']
 PARTS = [

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.base.span import TextEdit, apply_edits
+from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.completion import Completion, complete
-from splat_ls.syntax.tree import Tree
-from splat_ls.text.span import TextEdit, apply_edits
-from tests.module.support import module_of, module_with_environments
+from tests.support.modules import module_of, module_with_environments
 
 MODULE = """
 variable "pools" {

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from splat_ls.ide.definition import definitions
-from tests.module.support import module_of
+from tests.support.modules import module_of
 
 HOSTS = (
     'variable "hosts" { type = list(object({ %s = string, disks = optional(map(object({ %s = string })), {}) })) }\n'

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from splat_ls.base.span import Span, TextEdit, apply_edits
 from splat_ls.ide.inlay_hints import inlay_hint
-from splat_ls.text.span import Span, TextEdit, apply_edits
-from tests.module.support import module_with_environments
+from tests.support.modules import module_with_environments
 
 VARIABLES = """
 variable "stage" { type = string }

@@ -11,13 +11,13 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 WITH_STORED_TABLES = """
-from splat_ls.schemas import table
-from splat_ls.syntax import parser
-from splat_ls.text.packaged import read_packaged
+from splat_ls.terraform.schemas import table
+from splat_ls.hcl.syntax import parser
+from splat_ls.base.packaged import read_packaged
 del parser.build_tables
 assert parser.parse_expression("x[*].a")
 assert table.resource_schema("resource", "aws_instance", major=6).known_attributes
-assert b"MPL-2.0" in read_packaged("schemas", "README.md")
+assert b"MPL-2.0" in read_packaged("terraform", "schemas", "README.md")
 """
 
 

@@ -31,7 +31,7 @@ def compare(project, arguments):
 
 
 def change_rules(project, code):
-    with (project / "splat_ls/rules/__init__.py").open("a") as rules:
+    with (project / "splat_ls/rules.py").open("a") as rules:
         rules.write(code)
 
 

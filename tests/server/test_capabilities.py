@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.ide.code_actions import REWRITE, Action
-from tests.server.editor import LITERALS, Editor
+from tests.support.editor import LITERALS, Editor
 
 OLD = "locals {\n  x = var.m.*.a\n}\n"
 STAR = OLD.index("*")

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from splat_ls.syntax.parser import parse_value
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from splat_ls.hcl.syntax.parser import parse_value
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 TEXT = "locals {\n  old = var.m.*.a\n  bad = var.crash[*].a\n}\n"
 REASON = "This value isn't checked because of an internal error (OverflowError)."
@@ -21,7 +21,7 @@ def no_errors(monkeypatch, caplog):
             raise OverflowError(text)
         return parse_value(text, *arguments)
 
-    monkeypatch.setattr("splat_ls.syntax.items.parse_value", parse)
+    monkeypatch.setattr("splat_ls.hcl.syntax.items.parse_value", parse)
     yield
     log = "".join(record.getMessage() for record in caplog.get_records("call"))
     assert "raise OverflowError" in log

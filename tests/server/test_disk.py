@@ -7,8 +7,8 @@ import os
 
 import pytest
 
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 MANIFEST = ".terraform/modules/modules.json"
 SOURCE = "git::https://example.com/net.git"

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from splat_ls.rules.legacy_splat import LegacySplat
-from tests.server.editor import CODECS, Editor, File, Json
+from splat_ls.splat.rules.legacy_splat import LegacySplat
+from tests.support.editor import CODECS, Editor, File, Json
 
 MAP = 'variable "m" {\n  type = map(object({ a = string }))\n}\n'
 LIST = MAP.replace("map(", "list(")

@@ -9,8 +9,8 @@ import pytest
 from lsprotocol import types
 
 from splat_ls.ide.inlay_hints import InlayHint
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 ON = {"inlayHints": {"enable": True}, "diagnostics": {"delay": 0}}
 TEXT = """\

@@ -10,17 +10,17 @@ from threading import Event
 
 import pytest
 
+from splat_ls.base.cancellation import CheckInterrupted, checkpoint, run_interruptibly
+from splat_ls.base.span import difference
 from splat_ls.rules import RULES
 from splat_ls.server.cache import FindingCache
 from splat_ls.server.scheduler import Scheduler
-from splat_ls.sources.interruption import CheckInterrupted, checkpoint, run_interruptibly
-from splat_ls.text.span import difference
 from splat_ls.workspace.workspace import Workspace
-from tests.rules.support import files_of
 from tests.server import test_environments
 from tests.server.test_cache import ALL, CALLER_AND_CALLED, DEFAULTS, SWAPS
 from tests.support.engine import SEED
-from tests.workspace.support import write
+from tests.support.findings import files_of
+from tests.support.folders import write
 
 MODULES = {
     "nested calls": {**CALLER_AND_CALLED, "m/inner/main.tf": 'output "offset" { value = 2 }\n'},

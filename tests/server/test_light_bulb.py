@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.rules import RULES
-from tests.server.editor import Editor
 from tests.server.test_cache import Recorder
 from tests.server.test_resolve import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING, TITLE
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 LOCALS = "locals {\n  a = var.a[*].id\n  b = var.b.*.id\n  c = var.c.*.id\n}\n"
 

@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
-from tests.server.editor import LITERALS, Editor
-from tests.workspace.support import write
+from tests.support.editor import LITERALS, Editor
+from tests.support.folders import write
 
 COUNTED = 'resource "terraform_data" "x" { count = 1 }\n'
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 BLOCK = 'resource "terraform_data" "a" {\n}\n'
 COUNTED = BLOCK.replace("}", "  count = 2\n}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.server.editor import LITERALS, Editor
+from tests.support.editor import LITERALS, Editor
 from tests.support.terraform import write
 
 AUTOMATIC = 2

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.server.editor import Editor
+from tests.support.editor import Editor
 
 SPLAT = "locals {\n  x = var.m.*.a\n}\n"
 ERROR = {"rules": {"legacy-splat": "error"}}

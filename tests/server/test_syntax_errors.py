@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.server.editor import Editor
 from tests.server.test_typing import checked, opened
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 BROKEN = "locals {\n  a = [for o in [] o.id]\n}\n"
 VALUES = 'names = [\n  "😀" "hunter2"\n]\n'

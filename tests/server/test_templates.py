@@ -1,6 +1,6 @@
 """The findings at a `templatefile` call follow the saved template."""
 
-from tests.server.editor import Editor
+from tests.support.editor import Editor
 
 TEXT = 'locals {\n  ip = "a"\n  hosts = templatefile("hosts.conf", { ip = local.ip })\n}\n'
 

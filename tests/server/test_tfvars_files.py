@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 MODULE = 'variable "services" {\n  type = map(object({ image = string, replicas = optional(number, 1) }))\n}\n'
 HCL = 'services = {\n  "🚀" = { image = "web", replica = 3 }\n}\n'

@@ -6,11 +6,11 @@ import re
 
 import pytest
 
-from splat_ls.syntax.tree import Tree
-from splat_ls.text.span import Span, TextEdit
-from tests.rules.support import check, codes
-from tests.server.editor import Editor
-from tests.syntax.test_tree import sections
+from splat_ls.base.span import Span, TextEdit
+from splat_ls.hcl.syntax.tree import Tree
+from tests.hcl.syntax.test_tree import sections
+from tests.support.editor import Editor
+from tests.support.findings import check, codes
 
 DECLARATIONS = """terraform {}
 variable "hosts" { type = list(object({ id = string, zone = string })) }

@@ -1,7 +1,7 @@
 """Files that can't be read are named once, but not while they're being typed."""
 
-from tests.server.editor import Editor
-from tests.workspace.support import write
+from tests.support.editor import Editor
+from tests.support.folders import write
 
 SWITCH = """variable "on" { default = false }
 resource "terraform_data" "a" { count = var.on ? 1 : 0 }

@@ -9,6 +9,6 @@ sys.modules["msgspec"] = None  # Python then treats it as not installed.
 
 
 def pytest_configure():
-    from splat_ls.text.span import Span
+    from splat_ls.base.span import Span
 
     assert is_dataclass(Span), "The records were defined before this plugin was loaded."

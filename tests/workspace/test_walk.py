@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from splat_ls.workspace.walk import walk
-from tests.workspace.support import write
+from tests.support.folders import write
 
 
 def walked(folder: Path, *, with_ignored: bool = False) -> list[str]:

@@ -1,0 +1,1 @@
+"""Text, records, memoized queries and cancellation. Knows nothing of HCL."""

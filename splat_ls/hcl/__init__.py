@@ -1,0 +1,1 @@
+"""The language: parses and evaluates expressions. Knows nothing of modules."""

@@ -1,0 +1,1 @@
+"""What a fix is, and the candidates that splat rules and type checks share."""

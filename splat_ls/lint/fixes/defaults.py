@@ -1,0 +1,157 @@
+"""Fixes for code that fails in a plan or a call, because an instance is missing or a collection is null."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.base.span import Span
+from splat_ls.hcl.syntax.nodes import (
+    Binary,
+    Call,
+    Conditional,
+    For,
+    IndexStep,
+    Traversal,
+    Tuple,
+    Unary,
+    reads_loop,
+)
+from splat_ls.hcl.value.value import Tristate
+from splat_ls.lint.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
+from splat_ls.lint.failures.failure_site import FailureSite
+from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
+from splat_ls.lint.fixes.replace import replace_node, with_replaced, without_brackets
+from splat_ls.lint.heuristics.switches import has_at_most_one, is_switch
+from splat_ls.terraform.index.declaration import Repetition
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.readers import direct_uses, final_uses, parameter_for
+from splat_ls.terraform.semantic.references import BlockReference, prefix
+from splat_ls.terraform.semantic.splats import Splat, plain_splat
+
+
+def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
+    """Yields the candidates for a failure that's caused by a null, an empty value or a missing instance."""
+    context = site.context
+    null = failing_null(site)
+    if reference := missing_instance(site):
+        yield from missing_instance_fixes(reference)
+    elif null and (fallback := unused_fallback(null)):
+        yield replace_node(null, f"coalesce({null.text}, {fallback.text})")
+    elif null and site.step is None and null.value().is_collection:
+        yield null_collection_fix(null)
+    elif site.step is None and is_switched_off(site):
+        yield from empty_splat_fixes(context)
+    elif site.step and {use.guard.reach for use in final_uses(context)} == {Tristate.NO}:
+        # Only offer `try` if every use of the value is unreachable, because it would hide a real mistake otherwise.
+        # An example is a local `role = var.role_arns[0]` whose readers are all switched off.
+        yield replace_node(context, f"try({context.text}, null)")
+    yield null_filter_fix(context, site)
+
+
+def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
+    """Yields the candidates for `x[0].id` that also work if the block has no instance."""
+    context = reference.context
+    if context.is_in_string or refuses_null(context):
+        return
+    is_optional = is_switch(context.module, reference.block)
+    # `every` has `[*]` instead of the instance key: `x[0].id` becomes `x[*].id`.
+    # A block with OpenTofu's `lifecycle { enabled = … }` is read as `x.id`, so there's no key to skip.
+    key_length = 0 if reference.block.repetition is Repetition.ENABLED else 1
+    every = f"{reference.block_code}[*]{reference.steps_code(skip=key_length)}"
+    if is_optional and context.is_alone_in_brackets:
+        yield as_unsafe(without_brackets(context, every))
+    elif isinstance(context.consumer, Tuple | Binary | Unary | Traversal):
+        # The fixes below give null for a missing instance, which rarely helps here.
+        # Steps and most operators fail for null, and the author of `[x[0].id, "a"]` doesn't want `[null, "a"]`.
+        return
+    elif is_optional:
+        yield _unless_required(as_unsafe(replace_node(context, f"one({every})")), context)
+    else:
+        yield _unless_required(replace_node(context, f"try({context.text}, null)"), context)
+
+
+def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
+    """Demotes `fix` to a guess if the fixed expression becomes an argument of a resource or data source.
+
+    The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
+    Every argument counts as possibly required, because the provider tables don't say which ones are.
+    The exceptions are `terraform_data`, which has no required arguments, and code that the plan doesn't reach.
+    """
+    for use in direct_uses(replaced):
+        block = use.placed.blocks[0]
+        has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
+        if has_provider and use.consumer is None and use.in_plan.guard.reach is not Tristate.NO:
+            return guess(fix, "if it's optional")
+    return fix
+
+
+def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
+    """Yields the fixes that make `element(x[*].id, 0)` null if `x` is empty. `context` is the splat."""
+    match context.consumer:
+        case Call(name="element", arguments=(_, index)):
+            call = context.outer.parent
+            splat = plain_splat(context)
+            if splat and has_at_most_one(splat) and context.value(index).data == 0:
+                yield _unless_required(replace_node(call, f"one({context.text})"), call)
+            yield _unless_required(replace_node(call, f"try({call.text}, null)"), call)
+
+
+def null_collection_fix(context: NodeContext) -> Fix | None:
+    """Returns the fix that falls back to an empty collection, as in `length(coalesce(var.names, []))`."""
+    empty = "{}" if context.value().is_map else "[]"
+    return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})"))
+
+
+def null_filter_fix(context: NodeContext, site: FailureSite) -> Fix | None:
+    """Returns the fix that adds `if s.health != null` to `[for s in var.services : s.health.path]`.
+
+    `context` is the traversal that fails. The filter drops elements, so only the author can tell whether it's right.
+    """
+    if site.step is None or site.splat or not site.failure.actual.is_null:
+        return None
+    null = prefix(*site.position)
+    loop = next((loop for loop in reversed(context.enclosing_loops) if reads_loop(null, loop)), None)
+    if not isinstance(loop, For):
+        return None
+    whole = context.attribute.context_of(loop)
+    test = f"{context.one_line_of(null)} != null"
+    if loop.condition is None:
+        end = context.span(loop.body).end
+        if loop.grouping:
+            end += context.source_text[loop.body.end :].index("...") + len("...")
+        return replace_node(whole, with_replaced(whole, {Span(end, end): f" if {test}"}))
+
+    condition = whole.inside(loop.condition)
+    if condition.contains(context):
+        return None  # Older engines evaluate both sides of `&&`, so the test wouldn't protect the condition.
+    match condition.node:
+        case Conditional() | Binary(operator="||"):
+            test += f" && ({condition.text})"
+        case _:
+            test += f" && {condition.text}"
+    return replace_node(whole, with_replaced(whole, {condition.span(): test}))
+
+
+def null_splat_fix(splat: Splat) -> Fix | None:
+    """Returns the fix that writes `var.disks[*].size` as `coalesce(var.disks, [])[*].size`."""
+    if splat.site.outer:
+        # `coalesce` can't wrap the source of a nested splat, such as the `taints` in `var.pools[*].taints[*].key`.
+        return None
+    source = f"coalesce({splat.source_code}, [])"
+    match splat.site.rest:
+        case ():
+            return as_unsafe(replace_node(splat.context, f"{source}[*]{splat.each_code}"))
+        case (IndexStep(), *_):
+            # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
+            return None
+    # Keep the `.*` and replace only the source, because later steps apply to the splat's whole result.
+    # An example is the `[*]` in `var.disks.*.size[*]`.
+    return as_unsafe(replace_node(splat.context, source, splat.site.source))
+
+
+def refuses_null(context: NodeContext) -> bool:
+    """Returns whether a node is a function argument that must not be null."""
+    if context.consuming_function in ("format", "formatlist"):
+        return True  # Their signatures allow null, but formatting null with `%s` fails.
+    parameter = parameter_for(context)
+    return parameter is not None and not parameter.takes_null

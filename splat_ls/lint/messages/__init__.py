@@ -1,0 +1,1 @@
+"""Phrases for findings and hovers, and what they may quote."""

@@ -1,0 +1,81 @@
+"""The parts of a finding's message, and the one place where they become a sentence."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from splat_ls.base.record import Record, replace
+from splat_ls.lint.messages.phrases import as_clause, as_code
+
+
+class Message(Record):
+    """A rule provides `reason` and `condition`. Most other fields say where the failing values come from."""
+
+    reason: str
+    condition: str = ""
+    """The clause after "Fails when", if the failure depends on a condition."""
+    catch: str | None = None
+    """The effect of an enclosing `try` or `can`, such as "the fallback always wins"."""
+    files: tuple[str, ...] = ()
+    """The tfvars files whose values cause the failure."""
+    other_files: tuple[str, ...] = ()
+    """More tfvars files that cause a failure. The message lists them after "it also fails with".
+
+    They aren't in `files` because their failure has a different reason, or is at another use of the same cause.
+    """
+    defaults: tuple[str, ...] = ()
+    """The variables whose defaults cause the failure. They're only named if `files` and `condition` are empty."""
+    needs_arguments: bool = False
+    """Whether to blame the arguments of a `module` block, with the prefix "With the arguments of the module".
+
+    This flag is set if the code fails only in `World.PLAN`, and no variable of the checked module causes the failure.
+    The arguments are then the likely cause, because splat-ls only uses them for a child's outputs in a plan.
+    Outside a plan, it infers the outputs from the types of the child's variables, even if an argument is a literal.
+    For example, `module.net.vpc.id` fails if the call passes `create = false`, which makes the output `vpc` null.
+    """
+
+    def __str__(self) -> str:
+        source = self._source
+        if not self.condition:
+            sentence = f"With {source}, {as_clause(self.reason)}" if source else self.reason
+        else:
+            sentence = f"With {source}, this fails because" if source else "Fails when"
+            sentence += f" {self.condition}"
+            if self.reason:
+                sentence += f": {as_clause(self.reason)}"
+        remarks = [self.catch] if self.catch else []
+        if self.other_files:
+            remarks.append(f"it also fails with {_listed(self.other_files)}")
+        return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
+
+    def also_with(self, files: Iterable[str]) -> Message:
+        """Returns the message with `files` added to `other_files`.
+
+        Adds nothing if `self.files` is empty, because such a message already applies to every tfvars file.
+        """
+        others = {*self.other_files, *files}.difference(self.files)
+        return replace(self, other_files=tuple(sorted(others))) if self.files else self
+
+    @property
+    def _source(self) -> str | None:
+        if self.files:
+            return _listed(self.files)
+        if self.condition:
+            return None
+        match [as_code(variable) for variable in self.defaults]:
+            case []:
+                return "the arguments of the module" if self.needs_arguments else None
+            case [name] if self.reason.startswith(name):
+                return "its default"  # "With its default, `var.subnets` is a map, not a list"
+            case [name]:
+                return f"the default of {name}"
+            case names:
+                return f"the defaults of {' and '.join(names)}"
+
+
+def _listed(files: tuple[str, ...]) -> str:
+    """Names up to three files, so that the message fits on a line."""
+    *others, last = files
+    if len(files) > 3:
+        return f"{files[0]}, {files[1]} and {len(files) - 2} more"
+    return f"{', '.join(others)} and {last}" if others else last

@@ -1,0 +1,1 @@
+"""Runs the rules, and turns their violations into the findings that users see."""

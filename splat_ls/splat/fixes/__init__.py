@@ -1,0 +1,1 @@
+"""The candidate fixes that only splat rules propose."""

@@ -1,0 +1,1 @@
+"""The rules of the group `splat`, one in each file."""

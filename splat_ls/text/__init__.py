@@ -1,1 +1,0 @@
-"""Documents, positions and edits. Knows nothing of HCL."""

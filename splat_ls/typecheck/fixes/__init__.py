@@ -1,0 +1,1 @@
+"""The candidate fixes that only the rules in `typecheck/` propose."""

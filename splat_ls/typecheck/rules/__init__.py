@@ -1,0 +1,1 @@
+"""The rules of the group `typecheck`, one in each file."""

@@ -1,0 +1,143 @@
+"""Each slip gets one error, with its place and its cause."""
+
+import pytest
+
+from splat_ls.hcl.syntax.parse_errors import parse_errors
+from splat_ls.hcl.syntax.tree import Tree
+
+PARENTHESES = "Put parentheses around the whole value"
+LATE_BRACE = "A block's `{` must be on the same line as its header"
+
+
+def errors_of(text):
+    return list(parse_errors(Tree.of(text)))
+
+
+def in_locals(value):
+    return f"locals {{\n  v = {value}\n  w = 2\n}}\n"
+
+
+@pytest.mark.parametrize(
+    ("marked", "reason"),
+    [
+        (in_locals("[for o $0x$0 : o]"), "Unexpected `x`, expected `,` or `in`"),
+        (in_locals("[for o in x : o $0=>$0 o]"), "`=>` needs braces instead of brackets: `{ for … }`"),
+        (in_locals("[for o in x : o$0...$0]"), "`...` needs braces instead of brackets: `{ for … }`"),
+        (in_locals("$0{$0 for o in x : o }"), "A `for` in braces needs `key => value`. For a list, use `[for … ]`"),
+        (in_locals('[\n"😀"\n$0"b"$0,\n]'), 'Unexpected `"b"`, expected `,` or `]`'),
+        (in_locals(f"1 $0{'a' * 99}$0"), f"Unexpected `{'a' * 30}…`"),
+        (in_locals("$0'$0web'"), "Unexpected `'`, expected a value"),
+        (in_locals("$01.2.3$0"), "Invalid number"),
+        (in_locals(r'"$0\$0d"'), r"Invalid escape sequence. For a backslash, write `\\`"),
+        (in_locals('"%{ if a }b$0"$0'), "A `%{ if }` isn't closed, expected `%{ endif }`"),
+        (in_locals('"%{ for a in b }%{ if a }%{ endif }$0"$0'), "A `%{ for }` isn't closed, expected `%{ endfor }`"),
+        (in_locals("<<A\n%{ if a }\n$0A$0"), "A `%{ if }` isn't closed, expected `%{ endif }`"),
+        (in_locals('[\n    "a",\n    "b"$0,$0'), "A `[` isn't closed, expected `]`"),
+        (in_locals("{\n    a = [1,\n  $0}$0"), "A `[` isn't closed, expected `]`"),
+        (in_locals("{\n    a = f($01$0\n    b = 2\n  }"), "A `(` isn't closed, expected `)`"),
+        (in_locals("{ a = f(1)$0)$0 }"), "Unexpected `)`, expected `,` or `}`"),
+        (in_locals("$0[$0\n    a = 1\n  ]"), "The expression is incomplete, expected a value"),
+        (in_locals("[1, $0/$0* b"), "This `/*` comment isn't closed"),
+        (in_locals("1 $0/$0* b"), "This `/*` comment isn't closed"),
+        (in_locals("1\n  $0/* b$0") + in_locals("1"), "This `/*` comment isn't closed"),
+        ("$0/* a$0\nlocals {}\n", "This `/*` comment isn't closed"),
+        (in_locals("{\n    a = b\n    $0&&$0 c\n  }"), f"A line can't start with `&&` here. {PARENTHESES}"),
+        ("a {\n  $0b # c$0\n  {\n  }\n}\n", LATE_BRACE),
+        (in_locals('"${arn}$0/*$0'), 'The expression is incomplete, expected `"`'),
+        ("$0- a$0\n", "Expected a block"),
+        (in_locals("f($0a$0 # b"), "A `(` isn't closed, expected `)`"),
+        (in_locals("{\n    a = b$0.$0\n  }"), "The expression is incomplete, expected a name"),
+        (in_locals('{\n    a = "$0b$0\n    w = 1\n  }'), 'The expression is incomplete, expected `"`'),
+        (in_locals("$0$0\n    a = 1\n  }"), "The expression is incomplete, expected a value"),
+        (in_locals("$0<<A\n$0${a}\nB"), "This heredoc isn't closed"),
+        (in_locals("a\n    $0? 1$0\n    : 0"), f"A line can't start with `?` here. {PARENTHESES}"),
+        (in_locals("1\n  $0v$0 = 2"), "`v` is already set in this block"),
+        ("locals {\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
+        ("locals { # b\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
+        ("$0a {$0\n  b {\n    c = 1\n  c = 2\n}\nlocals {}\n", "This block isn't closed"),
+        ("a {\n  $0b$0\n  }\n  c {\n  }\n  d = 1\n}\n", "Expected `name = value` or a block"),
+        ("a {\n  # b {\n  $0}$0\n  c = 1\n}\n", "This `}` has no matching `{`"),
+        ('$0output "a"$0\n{\n  value = 1\n}\n', LATE_BRACE),
+        ("a {\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n}\n", "Unresolved merge conflict"),
+        (in_locals("{\n$0<<<<<<< HEAD$0\n  b = 1\n=======\n  b = 2\n>>>>>>> c\n  }"), "Unresolved merge conflict"),
+        (in_locals("[\n  1\n$0<<<<<<< HEAD$0\n  , 2\n=======\n>>>>>>> c\n  ]"), "Unresolved merge conflict"),
+        ("$0<<<<<<< HEAD$0\na {}\n=======\nb {}\n>>>>>>> c\n", "Unresolved merge conflict"),
+    ],
+)
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_one_slip_gives_one_error(marked, reason, newline):
+    before, underlined, after = marked.replace("\n", newline).split("$0")
+    (error,) = errors_of(before + underlined + after)
+    assert (error.span.start, error.span.end, error.reason) == (len(before), len(before + underlined), reason)
+
+
+def test_separate_slips_give_separate_errors():
+    text = "a {\n  b: 1\n}\nc {\n  d = [1 2]\n  e = 3;\n}\n"
+    assert [text[error.span.start : error.span.end] for error in errors_of(text)] == ["b: 1", "2", ";"]
+
+
+@pytest.mark.parametrize(
+    ("value", "has_splat"),
+    [
+        ("[x.*.a b]", True),
+        ("[x[*].a", True),
+        ('"\\d ${x.*.a}"', True),
+        ('"${x.*.a', True),
+        ("[1 b] # x.*.a", False),
+        ('["x.*.a" b]', False),
+        ('"{ \\"path\\": \\".*\\", \\"digits\\": \\"\\d.*\\" }"', False),
+        ('"${var.x} \\d.*"', False),
+        ("[2 * a b]", False),
+        ("x[*", True),
+        ("[\n    x[*].a,\n    y.,\n  ]", False),
+        ("[\n    x.a,\n    y[*].,\n  ]", True),
+        ("x.12e4567[*].id", True),
+        ("x.1e2e3[*].id", True),
+        ("x.1e-1[*].id", True),
+        ("1\n  a: 1\n  b = x[*].id", False),
+        ("1\n  a: 1\n  b: x[*].id", True),
+        ("1\n  # a {\n  }\n  b = x[*].id", True),
+    ],
+)
+def test_only_splats_in_unread_code_matter(value, has_splat):
+    (error,) = errors_of(in_locals(value))
+    assert error.may_hide_splat is has_splat
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "message"),
+    [
+        pytest.param('output "o" {\n  a = 1\n  value: x[*].id\n}\n', 3, "Expected `name = value`", id="colon"),
+        pytest.param("locals {\n  a = x\n    .*.id\n  b = 1\n}\n", 3, "Expected `name = value`", id="continued line"),
+        pytest.param("locals {}\na = x[*].id\n", 2, "not an argument", id="top level"),
+        pytest.param("b {\n" * 51 + "a = x[*].id\n" + "}\n" * 51, 51, "more than 50 levels", id="blocks"),
+        pytest.param("b {\na = " + "[" * 101 + "x[*]" + "]" * 101 + "\n}", 2, "too deeply nested", id="brackets"),
+        pytest.param("b {\na = x[*]" + " + 1" * 200 + "\n}", 2, "too deeply nested", id="operators"),
+        pytest.param("# Hosts\rlocals {\r  a = x[*].id\r}\r", 1, "end in CR", id="carriage returns"),
+    ],
+)
+def test_unchecked_code_is_named_once(text, line, message):
+    (error,) = errors_of(text)
+    assert text.count("\n", 0, error.span.start) + 1 == line
+    assert message in error.reason
+    assert error.may_hide_splat
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '# x.*.id\nresource "a" "b.*" {\n  /* x[*] */\n}\n// x[*]',
+        'output /* a */ "o" /* b */ {\n  value /* c */ = x[*].id\n}\n',
+        in_locals("<<END\n<<<<<<< HEAD\nEND"),
+        'output /* a\n b */ "o" {\n  value = 1\n}\n',
+        'locals {\n  a = "arn/*" /*\n}\n\nlocals {\n  b = "arn/*"\n  */\n}\n',
+        in_locals("[x.*.a, x.1e1[*].id]"),
+        "a {\n  b = 1\n  c { b = 1 }\n  c { b = 1 }\n}\n",
+        "locals { a = x[*].id }\r\n",
+        "locals {\r\n  a = x[*].id\r\n}\r\n",
+        "locals {\n  a = <<END\n}\nEND\n  b = x[*].id\n}\n",
+        pytest.param("b {\n" * 50 + "a = x[*].id\n" + "}\n" * 50, id="blocks"),
+    ],
+)
+def test_valid_code(text):
+    assert errors_of(text) == []

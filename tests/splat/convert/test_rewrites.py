@@ -1,0 +1,147 @@
+"""The rewrites in an editor's menu: their titles, their loop variables, and when they're offered."""
+
+import re
+
+import pytest
+
+from splat_ls.base.span import Span
+from splat_ls.ide.code_actions import REWRITE, actions
+from tests.support.modules import module_of
+from tests.support.rewrites import rewrites
+from tests.support.terraform import outputs, write
+
+SWITCH = """
+variable "on" { type = bool }
+resource "terraform_data" "switch" {
+  count = var.on ? 1 : 0
+  input = { name = "a", port = 80 }
+}
+"""
+DECLARATIONS = """
+variable "disks" { type = list(object({ size = number })) }
+locals {
+  nested = [for a in [1] : [for b in [2] : { size = b }]]
+  first  = local.nested[*].size
+}
+resource "aws_subnet" "keyed" { for_each = var.zones }
+module "two" { count = 2 }
+resource "aws_subnet" "two" { count = 2 }
+resource "aws_subnet" "switch" { count = var.on ? 1 : 0 }
+"""
+OUTPUT = 'output "x" {\n  value = %s\n}\n'
+
+
+def titles(marked):
+    text = SWITCH + DECLARATIONS + OUTPUT % marked
+    cursor = text.index("$0")
+    module = module_of(text.replace("$0", ""))
+    offered = actions("main.tf", module.files["main.tf"], module, (), Span(cursor, cursor))
+    return [action.title for action in offered if action.kind == REWRITE]
+
+
+@pytest.mark.parametrize(
+    ("marked", "title"),
+    [
+        ("var.disks[$0*].size", "Convert to a `for` expression"),
+        ("aws_subnet.two[$0*].added_next_year", "Convert to a `for` expression"),
+        ("var.disks.$0*.size[0]", "Convert to a `for` expression"),
+        ("[$0for disk in var.disks : disk.size]", "Convert to a splat"),
+        ("[$0for subnet in aws_subnet.keyed : subnet.id]", "Convert to a splat"),
+        ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
+        ('try($0join("", terraform_data.switch[*].id), "none")', 'Convert to `try(terraform_data.switch[0].id, "")`'),
+        ("var.untyped[$0*].size", "Convert to a `for` expression (if it's a list)"),
+        ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
+        ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
+        ('$0concat(aws_subnet.two[*].id, [""])[0]', 'Convert to `try(aws_subnet.two[0].id, "")`'),
+        (
+            "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].id : null",
+            "Convert to `one(aws_subnet.switch[*].id)`",
+        ),
+    ],
+)
+def test_titles(marked, title):
+    assert titles(marked) == [title]
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        "var.disks[$0*].sise",
+        "local.nested[$0*].size",
+        "[$0for disk in var.disks : disk.sise]",
+        "$0element(var.disks[*].sise, 0)",
+        "aws_subnet.keyed[$0*].id",
+    ],
+)
+def test_none_for_code_that_fails(marked):
+    assert titles(marked) == []
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        '$0join("", aws_subnet.two[*].id)',
+        "$0join(var.untyped, aws_subnet.switch[*].id)",
+        '$0concat(aws_subnet.two[*].id, [""])[1]',
+        '$0join("", terraform_data.switch[*].input.port)',
+        'try($0join("", aws_subnet.switch[*].outpost_arn), "none")',
+        '$0element(concat(var.untyped, [""]), 0)',
+        "$0element(concat(aws_subnet.two[*].id, var.untyped), 0)",
+        "$0element(concat(aws_subnet.two[*].id, []), 0)",
+        "$0element(module.two.*.ids[0], 0)",
+        "$0element(module.two[*].ids[0], 0)",
+        "$0element(toset(var.disks)[*].size, 0)",
+        "$0length(aws_subnet.two) > 0 ? aws_subnet.two[0].id : null",
+        "$0length(var.untyped) > 0 ? var.untyped[0].id : null",
+        '$0length(aws_subnet.switch) > 0 ? "on" : null',
+        "$0length(aws_subnet.switch) > 0 ? aws_subnet.two[0].id : null",
+        "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[var.number].id : null",
+    ],
+)
+def test_an_idiom_stays_if_its_value_could_change(marked):
+    assert titles(marked) == []
+
+
+@pytest.mark.parametrize(
+    ("count", "marked", "is_offered"),
+    [
+        (2, "$0element(aws_subnet.two[*].id, count.index)", True),
+        (3, "$0element(aws_subnet.two[*].id, count.index)", False),
+        (2, "$0element(reverse(var.disks)[*].size, count.index)", False),
+        (2, "[for count in var.untyped : $0element(aws_subnet.two[*].id, count.index)]", False),
+    ],
+)
+def test_element_only_becomes_an_index_if_it_never_wraps_around(count, marked, is_offered):
+    block = f'resource "terraform_data" "a" {{\n  count = {count}\n  input = {marked}\n}}\n'
+    converted, _ = rewrites(block, {"main.tf": DECLARATIONS})
+    assert bool(converted) is is_offered
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(("on", "value"), [("true", "a"), ("false", "")])
+def test_join_of_a_switch_keeps_its_value(tmp_path, on, value):
+    old = 'join("", terraform_data.switch[*].input.name)'
+    (converted,), _ = rewrites(OUTPUT % f"[{old}, $0{old}]", {"main.tf": SWITCH})
+    write(tmp_path, {"main.tf": SWITCH + converted, "terraform.tfvars": f"on = {on}"})
+    assert outputs(tmp_path)["x"] == [value, value]
+
+
+@pytest.mark.parametrize(
+    ("marked", "names"),
+    [
+        ("aws_subnet.private[$0*].id", "subnet"),
+        ("values(data.aws_security_group.all)[$0*].id", "group"),
+        ("var.data_disks[$0*].size", "disk"),
+        ("module.workers[$0*].nics[*].addresses[*].ip", "worker nic address"),
+        ("var.policies[$0*].aliases[*].vms[*].indices[*].id", "policy alias vm index"),
+        ("var.dns[$0*].ingress[*].status[*].id", "o p q"),
+        ("local.hosts_with_disks[$0*].name", "o"),
+        ("terraform_data.web[$0*].paths[*].name", "o p"),
+        ("var.rules[$0*].rules[*].name", "rule o"),
+        ("[for disk in var.a : var.disks[$0*].sizes[disk]]", "disk o"),
+        ("[for web_host in var.a : web_host.disks[$0*].size]", "web_host disk"),
+    ],
+)
+def test_loop_variables_are_named_after_their_source(marked, names):
+    converted, _ = rewrites(OUTPUT % marked, {})
+    assert re.findall(r"for (\w+) in", converted[0]) == names.split()

@@ -1,0 +1,83 @@
+### With one instance at most, a legacy splat's index picks that instance
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+resource "terraform_data" "this" {
+  count = var.on ? 1 : 0
+  input = [aws_instance.maybe.*.ipv6_addresses[0], aws_instance.maybe.*.ipv6_addresses[count.index]]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `aws_instance.maybe[0].ipv6_addresses`
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[count.index]` applies to the whole list, not to each element
+#> safe: Use `aws_instance.maybe[count.index].ipv6_addresses`
+}
+
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+locals { a = aws_instance.maybe.*.ipv6_addresses[var.size] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[var.size]` applies to the whole list, not to each element
+#> manual: Use `aws_instance.maybe[var.size].ipv6_addresses`
+#> manual: Use `aws_instance.maybe[*].ipv6_addresses[var.size]` (for each element)
+
+locals { a = aws_instance.web.*.ipv6_addresses[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> manual: Use `aws_instance.web[0].ipv6_addresses`
+#> manual: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
+
+### Only for a resource's attribute that's known to be a list may the index be meant for each element
+locals { a = other_thing.two.*.id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `other_thing.two[0].id`
+
+locals { a = var.any.*.id[0] }
+#>           ^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `(var.any[*].id)[0]`
+#> manual: Use `var.any[*].id[0]` (for each element)
+
+### An empty list doesn't help if an index follows
+variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
+locals { a = var.pool.nodes.*.id[0] }
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `var.pool.nodes[0].id`
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
+
+variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
+locals { a = var.pool.nodes.*.id[*] }
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> safe: Use `(var.pool.nodes[*].id)[*]`
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
+#> unsafe: Use `coalesce(var.pool.nodes, [])` instead of `var.pool.nodes`
+
+### A null list inside another splat
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+locals { a = var.pools[*].taints.*.key[*] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+
+### The steps after a legacy splat stay
+resource "terraform_data" "this" { for_each = terraform_data.three.*.id[*] }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> safe: Use `(terraform_data.three[*].id)[*]`
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in terraform_data.three.*.id[*] : i => o }`
+
+### An index after the splat of a set, or of an optional value
+locals { a = var.zones[*][0] }
+#>           ^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each element, not to the list
+#> unsafe: Use `(var.zones[*])[0]`
+
+locals { a = var.null_object[*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> manual: Use `one(var.null_object[*].name)`
+
+### A list that may be a set takes no index
+locals { a = [var.hosts, toset(var.hosts)][var.size][*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> unsafe: Use `([var.hosts, toset(var.hosts)][var.size][*].name)[0]`
+
+### But `--unsafe` doesn't break a plan that works with it
+variable "v" {
+  type    = list(object({ id = string }))
+  default = []
+}
+locals { a = var.v[*].id[0] }
+#>           ^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `id`, not to the list
+#> manual: Use `var.v[0].id`
+#> manual: Use `(var.v[*].id)[0]`

@@ -1,0 +1,96 @@
+### A collection that's null by default
+variable "labels" {
+  type    = map(string)
+  default = null
+}
+locals { a = keys(var.labels) }
+#>                ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
+#> unsafe: Use `coalesce(var.labels, {})`
+
+locals {
+  a = false ? var.null_list[*].name : []
+  b = var.null_list[*].name
+#>    ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+}
+
+variable "pools" { type = list(object({ taints = optional(list(string)) })) }
+locals {
+  a = [for i in [0] : var.pools[i].taints[*]]
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
+#> update: Use `coalesce(var.pools[i].taints, [])[*]`
+  b = [for i in [1] : var.pools[i].taints[*]]
+#>                    ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[i].taints` is null
+#> update: Use `coalesce(var.pools[i].taints, [])[*]`
+}
+
+locals { a = var.on ? var.null_list[*].name : [] }
+#>                    ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+#- terraform.tfvars
+null_list = null
+
+check "names" {
+  assert {
+    condition     = length(var.null_list) > 0
+#>                         ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+    error_message = "None"
+  }
+}
+
+locals { a = length(var.null_list) }
+#>                  ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> manual: Use `coalesce(var.null_list, [])` (fixes 2 uses)
+resource "aws_instance" "this" { security_groups = var.null_list[*].name }
+
+variable "extra" {
+  type    = list(string)
+  default = ["a"]
+}
+locals { a = length(length(var.extra) > 0 ? var.null_list : []) }
+#>                                          ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])`
+
+locals { a = var.on ? var.null_list.*.name[0] : "" }
+#>                    ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> safe: Use `var.null_list[0].name`
+#>                    ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+
+### Two null attributes of one variable are two causes
+variable "vm" { type = object({ disks = optional(list(string)), nics = optional(list(string)) }) }
+locals {
+  a = var.vm.disks[*]
+#>    ^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.vm.disks` is null
+#> unsafe: Use `coalesce(var.vm.disks, [])[*]`
+  b = var.vm.nics[*]
+#>    ^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.vm.nics` is null
+#> unsafe: Use `coalesce(var.vm.nics, [])[*]`
+}
+
+### The null warning takes the place of the note about old syntax, but not of a typo
+locals { a = var.null_list.*.name }
+#>           ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+
+locals { a = var.null_list[*].nmae }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
+
+### A fix only edits the uses in its own file
+locals { a = var.null_list[*].name }
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
+#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+#- other.tf
+locals { b = var.null_list[*].name }
+
+### `try` doesn't replace a null
+variable "groups" { type = map(object({ options = optional(list(string)) })) }
+locals { a = [for group in var.groups : try(group.options, null)[*]] }
+#>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `try(group.options, null)` is null
+#> update: Use `coalesce(try(group.options, null), [])[*]`
+
+variable "groups" { type = map(object({ options = optional(list(string), []) })) }
+locals { a = [for group in var.groups : try(group.options, null)[*]] }
+
+variable "groups" { type = map(object({ options = optional(list(string)) })) }
+locals { a = [for group in var.groups : try(group.options[*], [])] }

@@ -1,0 +1,63 @@
+"""Results are computed once, and again only after an edit that can change them."""
+
+import pytest
+
+from splat_ls.base.span import difference
+from splat_ls.hcl.syntax.items import Attribute
+from tests.support.modules import module_of
+
+TEXT = """
+variable "size" { default = 1 }
+locals { sizes = [1, 2] }
+resource "terraform_data" "a" { count = 2 }
+resource "terraform_data" "b" { count = 2 }
+output "sizes" { value = local.sizes }
+"""
+
+
+def edited(module, old, new):
+    tree = module.files["main.tf"].edited(difference(TEXT, TEXT.replace(old, new)))
+    return module.edited(lambda: {"main.tf": tree})
+
+
+@pytest.mark.parametrize(
+    ("address", "argument"), [("local.sizes", "value"), ("output.sizes", "value"), ("terraform_data.a", "count")]
+)
+def test_inference_that_reads_no_variable(address, argument):
+    module = module_of(TEXT)
+    placed = module.declaration(address).placed(argument)
+    inference = module.inference(placed)
+    assert module.inference(placed) is inference
+    assert module.in_plan.inference(placed) is inference
+    assert edited(module, "default = 1", "default = 2").inference(placed) is inference
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_same"),
+    [("[1, 2]", "[1, /* large */ 2]", True), ("[1, 2]", "[1, 3]", False), ("output", "variable", False)],
+)
+def test_interface_for_callers(old, new, is_same):
+    module = module_of(TEXT)
+    assert (edited(module, old, new).interface == module.interface) is is_same
+
+
+def test_a_comment_line_in_an_object_is_no_change_for_callers():
+    module = module_of(TEXT)
+    assert edited(module, "[1, 2]", "{\na = 1\n}").interface == edited(module, "[1, 2]", "{\n# a\na = 1\n}").interface
+
+
+def test_trial_leaves_an_attribute_with_the_same_text_alone():
+    module = module_of(TEXT)
+    count = module.declaration("terraform_data.a").placed("count")
+    trial = module.with_edit(count, Attribute("count = 3", "count", 8))
+    assert trial.value("terraform_data.a").length == 3
+    assert trial.value("terraform_data.b").length == 2
+
+
+@pytest.mark.parametrize(("code", "is_shared"), [("[3]", True), ("[var.size]", False)])
+def test_trial_is_only_evaluated_again_if_a_default_matters(code, is_shared):
+    module = module_of(TEXT)
+    sizes = module.declaration("local.sizes").placed("value")
+    reader = module.declaration("output.sizes").placed("value")
+    trial = module.with_edit(sizes, Attribute(f"sizes = {code}", "sizes", 8))
+    assert (trial.inference(reader) is trial.in_plan.inference(reader)) is is_shared

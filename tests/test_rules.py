@@ -1,0 +1,44 @@
+"""What holds for the page and the examples of every rule."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from splat_ls.hcl.syntax.nodes import Traversal
+from splat_ls.lint.rule import Category, Rule
+from splat_ls.rules import RULES
+from splat_ls.terraform.index.declaration import declarations
+from splat_ls.terraform.semantic.context import AttributeContext
+from splat_ls.terraform.semantic.references import leading_address
+from tests.support.findings import files_of, uses_of
+from tests.support.modules import module_of
+
+each_rule = pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
+
+
+@each_rule
+def test_the_page_ends_with_what_fix_does(rule: Rule) -> None:
+    findings = [finding for _, finding in uses_of(files_of(rule.examples), rule) if finding.code == rule.code]
+    applied = {finding.best_fix.is_safe for finding in findings if finding.best_fix}
+    last_paragraph = (rule.__doc__ or "").strip().rpartition("\n\n")[2]
+    assert ("`fix` changes nothing" in last_paragraph) is (not applied)
+    assert ("`fix --unsafe`" in last_paragraph) is (False in applied)
+    assert bool(re.search("`fix` (?!changes nothing)", last_paragraph)) is (True in applied)
+
+
+@pytest.mark.parametrize(
+    "rule", [rule for rule in RULES if rule.category is not Category.NAMES], ids=lambda rule: rule.code
+)
+def test_examples_parse_and_declare_each_name_once(rule: Rule) -> None:
+    module = module_of(files_of(rule.examples))
+    sections = module.files["main.tf"].sections
+    declared = [declaration.address for section in sections for declaration in declarations("main.tf", section)]
+    assert len(declared) == len(set(declared))
+    for placed in (placed for section in sections for placed in section.attributes()):
+        assert placed.attribute.value or rule.category in (Category.INVALID, Category.SYNTAX)
+        for node, context in AttributeContext(module, placed).nodes(Traversal):
+            in_scope = {*context.scope.bound, "count", "each", "path"}
+            if (found := leading_address(node)) and node.source.name not in in_scope:
+                assert found in declared
