@@ -10,7 +10,9 @@ from types import SimpleNamespace
 from splat_ls.terraform.index.environments import TfvarsFile
 from splat_ls.terraform.index.file_names import Tool, declaring_files, local_path
 from splat_ls.terraform.index.parse_file import parse_file, parse_tfvars
+from splat_ls.terraform.index.sources import Sources
 from splat_ls.terraform.index.template_file import TemplateFile
+from splat_ls.terraform.module.database import ModuleDatabase
 from splat_ls.terraform.module.module import Module
 
 
@@ -22,7 +24,8 @@ def module_of(files: str | Mapping[str, str], folder: str = "", tool: Tool = Too
     def module_in(folder):
         paths = declaring_files((path for path in texts if posixpath.dirname(path) == folder), tool)
         trees = {path: parse_file(path, texts[path]) for path in paths}
-        return Module(lambda: trees, partial(child, folder), tool, templates=SimpleNamespace(version=0, read=template))
+        templates = SimpleNamespace(version=0, read=template)
+        return Module(ModuleDatabase(Sources(lambda: trees, partial(child, folder), tool, templates=templates)))
 
     @cache
     def template(folder, path):
@@ -45,4 +48,4 @@ def module_with_environments(files):
     candidates = tuple(TfvarsFile(path, path, parse_tfvars(path, files[path])) for path in paths)
     module = module_of(files)
     trees = module.sources.index.trees
-    return Module(lambda: trees, candidates=lambda: candidates) if candidates else module
+    return Module(ModuleDatabase(Sources(lambda: trees, candidates=lambda: candidates))) if candidates else module

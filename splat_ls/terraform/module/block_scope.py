@@ -2,41 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from collections.abc import Set as AbstractSet
-from typing import Final, Protocol
+from collections.abc import Callable, Iterator, Mapping
+from typing import Final
 
 from splat_ls.base.queries import ANY_EDIT
 from splat_ls.base.record import Record, field
 from splat_ls.hcl.evaluate.inference import Inference
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute, attributes_in
-from splat_ls.hcl.syntax.used_names import address_of
 from splat_ls.hcl.value.guard import UNGUARDED, Guard, GuardKind
 from splat_ls.hcl.value.number import UNKNOWN_NUMBER
-from splat_ls.hcl.value.scope import Names
 from splat_ls.hcl.value.type import STRING, Kind
-from splat_ls.hcl.value.value import Nullness, Tristate, Value, object_value, repeated_value, unknown_value
+from splat_ls.hcl.value.value import Value, object_value, repeated_value, unknown_value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, block_address, owner_address
 from splat_ls.terraform.index.template_file import TemplateCall
 from splat_ls.terraform.module.instances import has_instances, iterator_value
+from splat_ls.terraform.module.module import Module
 
 REPEATED_BLOCKS: Final = frozenset({"resource", "data", "ephemeral", "module", "import", "provider", "action"})
 
 _COUNT: Final = object_value({"index": UNKNOWN_NUMBER})
-
-
-class Resolver(Protocol):
-    """The part of `Module`'s interface that's needed to resolve names, and to compute values and expected types."""
-
-    @property
-    def addresses(self) -> AbstractSet[str]: ...
-    def declaration(self, address: str | None) -> Declaration | None: ...
-    def child(self, name: str) -> Resolver | None: ...
-    def child_for_outputs(self, call: str) -> Resolver | None: ...
-    def value(self, address: str) -> Value: ...
-    def single_output(self, call: str, name: str) -> Value | None: ...
-    def inference(self, placed: PlacedAttribute) -> Inference: ...
-    def schema(self, resource: Block) -> Value: ...
 
 
 class BlockScope(Record):
@@ -46,20 +30,6 @@ class BlockScope(Record):
     """The values of `each`, `count`, iterators of `dynamic` blocks, or a template's variables, by name."""
     guard: Guard = field(default_factory=lambda: UNGUARDED)
     """The condition for the attribute to be evaluated: every enclosing block must have an instance."""
-
-
-def look_up(module: Resolver, names: Names) -> tuple[Value, int] | None:
-    """Resolves the start of a reference. Returns `(value, number of names consumed)`, or None for too few names."""
-    match names:
-        case ("path", "module" | "root" | "cwd", *_) | ("terraform" | "tofu", "workspace", *_):
-            return unknown_value(STRING, null=Nullness.NEVER, sensitive=Tristate.NO), 2
-        case "module", call, output, *_ if found := module.single_output(call, output):
-            return found, 3
-    reference = address_of(names)
-    if reference is None:
-        return None
-    address, length = reference
-    return module.value(address), length
 
 
 def repetition_of(placed: PlacedAttribute) -> Repetition | None:
@@ -93,7 +63,7 @@ def repeating_blocks(placed: PlacedAttribute) -> tuple[Block, ...]:
     return placed.blocks[: max(dynamic_depths, default=1)]
 
 
-def repetition_arguments(module: Resolver, blocks: tuple[Block, ...]) -> Iterator[PlacedAttribute]:
+def repetition_arguments(module: Module, blocks: tuple[Block, ...]) -> Iterator[PlacedAttribute]:
     """Yields each `count`, `for_each` or `enabled` of `blocks`, a result of `repeating_blocks`, outermost first."""
     if blocks and (placed := _top_level_repetition(module, blocks[0])):
         yield placed
@@ -102,16 +72,18 @@ def repetition_arguments(module: Resolver, blocks: tuple[Block, ...]) -> Iterato
             yield PlacedAttribute(for_each, start=0, blocks=blocks[:depth])
 
 
-def block_scope(module: Resolver, blocks: tuple[Block, ...]) -> BlockScope:
+def scope_inside(
+    module: Module, blocks: tuple[Block, ...], infer: Callable[[Module, PlacedAttribute], Inference]
+) -> BlockScope:
     """Returns the scope inside `blocks`, a result of `repeating_blocks`. The scope covers all instances at once."""
     if blocks and isinstance(blocks[0], TemplateCall):
-        return _template_scope(module, blocks[0])
+        return _template_scope(blocks[0], infer(module, blocks[0].caller))
     bound: dict[str, Value] = {}
     guard = UNGUARDED
     for placed in repetition_arguments(module, blocks):
         block = placed.blocks[-1]
         repetition = Repetition(placed.attribute.name)
-        value = module.inference(placed).value
+        value = infer(module, placed).value
         guard = Guard(
             GuardKind.BLOCK, has_instances(repetition, value), outer=guard, condition=placed.attribute.recovered
         )
@@ -124,12 +96,15 @@ def block_scope(module: Resolver, blocks: tuple[Block, ...]) -> BlockScope:
     return BlockScope(bound, guard)
 
 
-def _template_scope(module: Resolver, block: TemplateCall) -> BlockScope:
+def _template_scope(block: TemplateCall, inference: Inference) -> BlockScope:
     """Binds a template's variables to what its call passes. The conditions around the call also guard the template."""
-    inference = module.inference(block.caller)
     passed = inference.value_of(block.call.arguments[1]) or unknown_value()
     bound = {name: passed.member(name) or unknown_value() for name in block.template.variables}
     return BlockScope(bound, inference.guard_of(block.call))
+
+
+def output_names(module: Module) -> list[str]:
+    return [address.removeprefix("output.") for address in module.addresses if address.startswith("output.")]
 
 
 def iterator_names(placed: PlacedAttribute) -> list[str]:
@@ -137,7 +112,7 @@ def iterator_names(placed: PlacedAttribute) -> list[str]:
     return [block.iterator for block in repeating_blocks(placed) if block.type == "dynamic"]
 
 
-def resource_of_self(module: Resolver, placed: PlacedAttribute) -> Declaration | None:
+def resource_of_self(module: Module, placed: PlacedAttribute) -> Declaration | None:
     """Returns the resource that `self` refers to in a nested block. None if the attribute doesn't use `self`."""
     is_nested_in_resource = len(placed.blocks) > 1 and len(placed.blocks[0].labels) == 2
     if not is_nested_in_resource or "self" not in placed.attribute.text or repetition_of(placed):
@@ -153,7 +128,7 @@ def _each(block: Block, for_each: Value) -> Value:
     return iterator_value(for_each, key_type=STRING)
 
 
-def _top_level_repetition(module: Resolver, block: Block) -> PlacedAttribute | None:
+def _top_level_repetition(module: Module, block: Block) -> PlacedAttribute | None:
     if block.type not in REPEATED_BLOCKS:
         return None
     # A block such as `import` has no address to depend on. So look up `ANY_EDIT`, just to record that dependency.

@@ -35,7 +35,7 @@ class Caches(Record, eq=False, weakref=True):
     in_plan: QueryCache
     """The results of this variant's `Module.in_plan`. The same object as `own` if the variant is already a plan."""
     inputs: QueryCache = field(default_factory=QueryCache)
-    """The results of `Inputs`: which variables each attribute or declaration reads.
+    """The results of `inputs.py`: which variables each attribute or declaration reads.
 
     This cache tracks dependencies on its own, so that a query in `own` can use it to test for a reference cycle.
     With a shared `Tracker`, a cycle would discard the results of all running queries, including the one that asks.

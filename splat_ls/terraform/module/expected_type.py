@@ -11,7 +11,9 @@ from splat_ls.hcl.evaluate.inference import Expectation
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.hcl.value.type import BOOL, ITERABLE, MAPS, NUMBER, STRING, Kind, one_of
 from splat_ls.terraform.index.declaration import Declaration, Repetition
-from splat_ls.terraform.module.block_scope import Resolver, repetition_of
+from splat_ls.terraform.module.block_scope import repetition_of
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.providers import schema_of
 from splat_ls.terraform.module.variables import fitting_value, is_nullable
 from splat_ls.terraform.schemas.table import argument_type
 
@@ -23,7 +25,7 @@ _REPETITIONS: Final = {
 }
 
 
-def expectation(module: Resolver, placed: PlacedAttribute) -> Expectation:
+def expectation(module: Module, placed: PlacedAttribute) -> Expectation:
     """Returns the type that the engine converts an attribute's value to.
 
     The type is unknown if the value isn't converted, or if the target type can't be determined.
@@ -56,7 +58,7 @@ def expectation(module: Resolver, placed: PlacedAttribute) -> Expectation:
             return _declared_type(module.declaration(f"var.{name}"))
         case "resource" | "data" | "ephemeral", (_, _) if inner.type != "dynamic":
             path = [*_nested_names(placed.blocks), name]
-            return Expectation(argument_type(module.schema(top), path))
+            return Expectation(argument_type(schema_of(module, top), path))
     return Expectation()
 
 

@@ -12,14 +12,18 @@ from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record, field
 from splat_ls.hcl.evaluate.evaluate import evaluate
+from splat_ls.hcl.evaluate.inference import Inference
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.hcl.syntax.nodes import Node, mentions
 from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value, number_value, object_value, string_value
 from splat_ls.terraform.index.declaration import Repetition
-from splat_ls.terraform.module.block_scope import Resolver, look_up, repeating_blocks, repetition_arguments
+from splat_ls.terraform.module.block_scope import BlockScope, repeating_blocks, repetition_arguments
+from splat_ls.terraform.module.calls import shared_for_attribute
 from splat_ls.terraform.module.instances import ANY_OBJECT, has_instances, repeated
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.values import infer_attribute, inference_of, look_up
 
 
 class Keyless(Record):
@@ -54,17 +58,49 @@ class Instance(Record):
         return any(attribute.recovered and mentions(attribute.recovered, name) for name in names)
 
 
-def known_instances(module: Resolver, blocks: tuple[Block, ...]) -> list[Instance]:
+def known_instances(module: Module, placed: PlacedAttribute) -> Sequence[Instance]:
+    """For the blocks around an attribute, returns the instances that definitely exist."""
+    return instances_in(module, repeating_blocks(placed))
+
+
+def instances_in(module: Module, blocks: tuple[Block, ...]) -> Sequence[Instance]:
     """Returns the instances that definitely exist.
 
     `blocks` are the blocks that can repeat an attribute, outermost first. Get them from `repeating_blocks`.
     """
+    return module.cached((Instance, blocks), partial(_instances_in, module, blocks)) or ()
+
+
+def _instances_in(module: Module, blocks: tuple[Block, ...]) -> list[Instance]:
     repetitions = list(repetition_arguments(module, blocks))
     instances = _instances(module, repetitions, outer=Instance())
     return list(islice((instance for instance in instances if len(instance.keys) == len(repetitions)), MAX_LISTED))
 
 
-def instances_read(module: Resolver, placed: PlacedAttribute, node: Node) -> list[Instance]:
+def instance_inferences(module: Module, placed: PlacedAttribute) -> Sequence[Inference]:
+    """Returns the inference of an attribute in each known instance.
+
+    The result is empty if the attribute doesn't read `each`, `count` or the iterator of a `dynamic` block.
+    """
+    instances = known_instances(module, placed)
+    if not instances or not instances[0].is_read_by(placed):
+        return ()
+
+    def infer_each() -> list[Inference]:
+        return [instance_inference(module, placed, instance) for instance in instances]
+
+    return shared_for_attribute(module, Instance, infer_each, placed)
+
+
+def instance_inference(module: Module, placed: PlacedAttribute, instance: Instance) -> Inference:
+    """Returns the inference of an attribute in one of the `known_instances` of its blocks."""
+    # Look up the instances just to record the dependencies of `count` or `for_each`. Otherwise, an environment
+    # with a different `each.value` would wrongly reuse the result.
+    known_instances(module, placed)
+    return infer_attribute(module, module.current(placed), BlockScope(instance.bound))
+
+
+def instances_read(module: Module, placed: PlacedAttribute, node: Node) -> list[Instance]:
     """Returns the instances in which `node` can have different values.
 
     Starting with the innermost block, repetitions are ignored until one binds a name that `node` uses.
@@ -86,12 +122,12 @@ def _bound_name(repetition: PlacedAttribute) -> str:
     return "count" if repetition.attribute.name == "count" else "each"
 
 
-def _instances(module: Resolver, repetitions: Sequence[PlacedAttribute], outer: Instance) -> Iterator[Instance]:
+def _instances(module: Module, repetitions: Sequence[PlacedAttribute], outer: Instance) -> Iterator[Instance]:
     if not repetitions:
         yield outer
         return
     repetition, *inner_repetitions = repetitions
-    deciding = module.inference(repetition).value
+    deciding = inference_of(module, repetition).value
     if repetition.attribute.recovered and outer.is_read_by(repetition):
         deciding = evaluate(repetition.attribute.recovered, Scope(partial(look_up, module), outer.bound))
     is_listed = False

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from typing import Final
 
 from splat_ls.base.record import replace
 from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.value import UNKNOWN, Nullness, Value, object_value, tuple_value, unknown_value
-from splat_ls.terraform.index.declaration import tfvars_address
-from splat_ls.terraform.module.block_scope import Resolver
+from splat_ls.terraform.index.declaration import Declaration, tfvars_address
 
 _SECRET_NAME: Final = re.compile(
     r"(?i)pass(word|wd|phrase)|secret|token|credential|(api|access|private|account)[-_]?key|connection[-_]?string"
@@ -25,9 +25,9 @@ def is_secret_name(name: str) -> bool:
     return bool(_SECRET_NAME.search(name))
 
 
-def has_password(module: Resolver, variable: str) -> bool:
+def has_password(declaration_at: Callable[[str], Declaration | None], variable: str) -> bool:
     """Returns whether the value of `variable` in tfvars is or contains a likely password."""
-    in_tfvars = module.declaration(tfvars_address(variable))
+    in_tfvars = declaration_at(tfvars_address(variable))
     written = in_tfvars.expression("value") if in_tfvars else None
     if written is None:
         return False

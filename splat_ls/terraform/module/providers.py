@@ -6,39 +6,57 @@ resources, for one or more major versions.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import cache
+from functools import cache, partial
 from typing import Final
 
 from splat_ls.base.record import replace
+from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.syntax.items import Block
 from splat_ls.hcl.syntax.nodes import Template, Traversal, Variable, literal_text
+from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.type import Kind, one_of
-from splat_ls.hcl.value.value import Value
+from splat_ls.hcl.value.value import Value, unknown_value
 from splat_ls.terraform.index.declaration import provider_address, version_address
+from splat_ls.terraform.index.file_names import is_lock_file, is_module_file
+from splat_ls.terraform.index.module_index import UNREADABLE_FILES
 from splat_ls.terraform.index.versions import allows_major
 from splat_ls.terraform.module.instances import ANY_OBJECT
+from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.schemas.table import is_behind, is_usual_source, provider_name, resource_schema, table_majors
 
 _LIST_OR_SET: Final = frozenset({Kind.LIST, Kind.SET})
 
 
-def schema_of(resource: Block, value_at: Callable[[str], Value]) -> Value:
-    """Returns an instance of a resource or data source as its provider's table describes it.
+def schema_of(module: Module, resource: Block) -> Value:
+    """Returns an instance of a resource or data source as its provider's table describes it, or else `ANY_OBJECT`."""
+    module.record(UNREADABLE_FILES)
+    if any(is_module_file(path) or is_lock_file(path) for path in module.database.sources.index.unreadable):
+        # Use no schema, because the unreadable file may select a different provider source or version.
+        return ANY_OBJECT
+    provider = resource.attribute("provider")
+    key = (schema_of, resource.type, resource.labels[0], provider and provider.text)
+    return module.cached(key, partial(_schema, module, resource)) or ANY_OBJECT
 
-    `value_at` is `Module.value`. Returns `ANY_OBJECT` if no table applies.
-    """
+
+def provider_setting(module: Module, address: str) -> Value:
+    """Returns the constant at a `provider_address` or a `version_address`."""
+    declaration = module.declaration(address)
+    constant = declaration.expression("value") if declaration else None
+    return evaluate(constant, Scope()) if constant else unknown_value()
+
+
+def _schema(module: Module, resource: Block) -> Value:
     resource_type = resource.labels[0]
     table = provider_name(resource_type)
     local_name = _local_name(resource)
-    required = value_at(provider_address(local_name))
+    required = provider_setting(module, provider_address(local_name))
     source = _text(required.member("source")) or local_name
     if not is_usual_source(source, table):
         return ANY_OBJECT
 
     constraints = [
-        value_at(version_address(source.lower().rpartition("/")[2], is_locked=True)),
-        value_at(version_address(local_name, is_locked=False)),
+        provider_setting(module, version_address(source.lower().rpartition("/")[2], is_locked=True)),
+        provider_setting(module, version_address(local_name, is_locked=False)),
         # The requirement can also be just a version string, as in Terraform 0.12: `aws = "~> 3.0"`.
         required.member("version") or required,
     ]

@@ -3,30 +3,34 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.evaluate.type_constraint import value_of_type
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.hcl.value.scope import Names, Scope
 from splat_ls.hcl.value.value import Value, join_values, unknown_value
-from splat_ls.terraform.module.block_scope import Resolver, look_up
 
 
-def scope_in_test(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> Scope:
+def scope_in_test(
+    file: Sequence[Block],
+    placed: PlacedAttribute,
+    look_up: Callable[[Names], tuple[Value, int] | None],
+    value_at: Callable[[str], Value],
+) -> Scope:
     """Returns the scope of an attribute in a test file, whose top-level blocks are `file`."""
-    variables = _variables(module, file, placed)
+    variables = _variables(file, placed, value_at)
 
     def look_up_in_test(names: Names) -> tuple[Value, int] | None:
         match names:
             case "var", name, *_ if name in variables:
                 return variables[name], 2
-        return look_up(module, names)
+        return look_up(names)
 
     return Scope(look_up_in_test)
 
 
-def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute) -> dict[str, Value]:
+def _variables(file: Sequence[Block], placed: PlacedAttribute, value_at: Callable[[str], Value]) -> dict[str, Value]:
     """Returns the values of the test file's variables that are in scope at the attribute `placed`."""
     is_input = placed.blocks[-1].type == "variables"
     visible_blocks = list(file)
@@ -40,7 +44,7 @@ def _variables(module: Resolver, file: Sequence[Block], placed: PlacedAttribute)
 
     variables = {}
     for name, values in possible.items():
-        in_module = module.value(f"var.{name}")
+        in_module = value_at(f"var.{name}")
         if not is_input:
             # Allow for both engines. In OpenTofu, an assertion sees the value as the test file writes it. In Terraform,
             # the value is converted to the type that the module declares.

@@ -2,30 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from collections.abc import Set as AbstractSet
 from enum import Enum
 from functools import cached_property
-from typing import Protocol
+from typing import TypeAlias
 
 from splat_ls.base.record import Record, field
-from splat_ls.hcl.evaluate.evaluate import evaluate
-from splat_ls.hcl.evaluate.inference import Inference
 from splat_ls.hcl.syntax.items import Attribute, Block, PlacedAttribute
-from splat_ls.hcl.value.scope import Scope
-from splat_ls.hcl.value.value import Value, object_value, tuple_value
-from splat_ls.terraform.index.declaration import Declaration, tfvars_address
+from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.environments import Values
-from splat_ls.terraform.module.block_scope import Resolver
-from splat_ls.terraform.module.known_instances import Instance
-from splat_ls.terraform.module.passwords import without_passwords
-from splat_ls.terraform.module.variables import (
-    default_value,
-    given_value,
-    overridden_value,
-    tfvars_value,
-    variable_value,
-)
+
+Evaluate: TypeAlias = Callable[[PlacedAttribute], Value]
+"""Returns the value of an argument of a module call, in the calling module."""
 
 
 class World(Enum):
@@ -36,37 +25,11 @@ class World(Enum):
     CALL = "from the arguments of a call, and defaults"
 
 
-class Entries(Record):
-    """Some members of the list or map that a call passes for a variable."""
-
-    variable: str
-    positions: tuple[int, ...]
-
-    def of(self, whole: Value) -> Value:
-        members = [whole.inherited(whole.members[position]) for position in self.positions]
-        if whole.names is None:
-            return tuple_value(members)
-        names = [whole.names[position] for position in self.positions]
-        return object_value(dict(zip(names, members, strict=True)))
-
-
-class _Caller(Protocol):
-    def inference(self, placed: PlacedAttribute) -> Inference: ...
-    def instance_inference(self, placed: PlacedAttribute, instance: Instance) -> Inference: ...
-
-
 class CallSite(Record, dict=True):
-    """A `module` block, with the calling module that evaluates its arguments."""
+    """A `module` block, as the child module sees it."""
 
-    caller: _Caller
     block: Block
-    instance: Instance | None = None
-    """The instance of the call to evaluate. If None, the arguments cover all instances."""
-    only: Entries | None = None
-    """If set, one list or map argument is reduced to these members.
-
-    `lint/failures/blame.py` repeats a failing call with fewer members, to find the member that causes the failure.
-    """
+    evaluate: Evaluate
 
     @cached_property
     def arguments(self) -> Mapping[str, PlacedAttribute]:
@@ -77,13 +40,7 @@ class CallSite(Record, dict=True):
         }
 
     def value_for(self, variable: str) -> Value:
-        argument = self.arguments[variable]
-        if self.instance and self.instance.is_read_by(argument):
-            return self.caller.instance_inference(argument, self.instance).value
-        value = self.caller.inference(argument).value
-        if self.only and self.only.variable == variable:
-            return self.only.of(value)
-        return value
+        return self.evaluate(self.arguments[variable])
 
 
 class Variant(Record):
@@ -114,28 +71,3 @@ class Variant(Record):
         if self.is_plan and not self.test_file:
             return World.PLAN
         return World.ANY_CALLER
-
-    def value_of(self, variable: Declaration, module: Resolver) -> Value:
-        if self.is_plan and self.assumed and not self.test_file and not variable.is_broken:
-            address, value = self.assumed
-            return given_value(variable, value) if variable.address == address else variable_value(variable)
-        if not self.is_plan or variable.address in self.unknown_variables:
-            return variable_value(variable)
-        if self.test_file:
-            # Ignore the default and tfvars, because a test can set any variable.
-            return overridden_value(variable)
-        if variable.is_broken:
-            # Treat the value as unknown, because the broken code may hide a `type` or `validation` that affects it.
-            return overridden_value(variable)
-        if self.call and variable.address in self.call.arguments:
-            return given_value(variable, self.call.value_for(variable.address))
-        if self.call:
-            return default_value(variable)
-        in_tfvars = module.declaration(tfvars_address(variable.address))
-        if in_tfvars is None:
-            return default_value(variable)
-        written = in_tfvars.expression("value")
-        if written is None:
-            return overridden_value(variable)
-        value = evaluate(written, Scope())
-        return tfvars_value(variable, without_passwords(value, variable.address) if self.hides_passwords else value)

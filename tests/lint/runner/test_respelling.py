@@ -60,7 +60,7 @@ def respelled(text, way, rng):
             attribute = placed.attribute
             is_of_0_11 = attribute.name == "count" and isinstance(attribute.value, Template)
             if attribute.value and attribute.name not in STATIC and not is_of_0_11 and rng.random() < 0.8:
-                edits += [edit.shifted(start) for edit in way(AttributeContext(Module(dict), placed), new_local)]
+                edits += [edit.shifted(start) for edit in way(AttributeContext(Module.of({}), placed), new_local)]
     return f"{apply_edits(text, edits)}locals {{\n{''.join(new)}}}\n"
 
 

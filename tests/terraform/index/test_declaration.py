@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from splat_ls.base.span import Span
 from splat_ls.terraform.module.locations import locate
 from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
 
 TEXT = """\
@@ -94,7 +95,7 @@ def test_json_declares_the_same_things() -> None:
     module = module_of({"a.tf.json": JSON, "m/a.tf.json": '{ "output": { "o": { "value": "${[1]}" } } }'})
     given = "object({ n = number })"
     data = f"object({{ id = string, input = {given}, output = {given}, triggers_replace = any }})"
-    types = {address: str(module.value(address).type) for address in module.addresses}
+    types = {address: str(value_at(module, address).type) for address in module.addresses}
     assert types == {
         "var.v": "list(object({ a = string }))",
         "local.x": "list(string)",
@@ -106,7 +107,7 @@ def test_json_declares_the_same_things() -> None:
         "module.m": "tuple([object({ o = tuple([number]) }), object({ o = tuple([number]) })])",
         "output.o": "tuple([any, bool, any])",
     }
-    assert module.value("local.path").data == "a\\b"
+    assert value_at(module, "local.path").data == "a\\b"
     assert locate(module, "var.v") == ("a.tf.json", Span(JSON.index('"v"'), JSON.index(': { "type"')))
 
 

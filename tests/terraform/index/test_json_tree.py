@@ -5,6 +5,7 @@ import json
 import pytest
 
 from splat_ls.terraform.module.locations import locate
+from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
 
 
@@ -12,7 +13,7 @@ from tests.support.modules import module_of
 def test_the_strings_of_defaults_and_tfvars_are_text(text):
     variables = json.dumps({"variable": {"a": {"default": text}, "b": {}}})
     module = module_of({"a.tf.json": variables, "terraform.tfvars.json": json.dumps({"b": text})}).in_plan
-    assert (module.value("var.a").data, module.value("var.b").data) == (text, text)
+    assert (value_at(module, "var.a").data, value_at(module, "var.b").data) == (text, text)
 
 
 def test_keys_can_repeat():

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from splat_ls.terraform.index.module_index import ModuleCall
+from splat_ls.terraform.module.values import value_at
 from tests.support.findings import findings_of
 from tests.support.modules import module_of
 
@@ -15,12 +16,12 @@ from tests.support.modules import module_of
 )
 def test_strings_in_json_have_no_escapes_of_their_own(written, value):
     module = module_of({"main.tf.json": json.dumps({"locals": {"a": written}})})
-    assert module.value("local.a").data == value
+    assert value_at(module, "local.a").data == value
 
 
 def test_unfinished_template_in_json():
     module = module_of({"main.tf.json": '{ "locals": { "a": ["${", 1] } }'})
-    assert module.value("local.a").length == 2
+    assert value_at(module, "local.a").length == 2
 
 
 @pytest.mark.parametrize(
@@ -32,12 +33,12 @@ def test_unfinished_template_in_json():
     ],
 )
 def test_default(files):
-    assert module_of(files).in_plan.value("var.size").data == 2
+    assert value_at(module_of(files).in_plan, "var.size").data == 2
 
 
 def test_default_of_an_unfinished_type():
     module = module_of('variable "size" {\ndefault = 2\ntype = list(\n}')
-    assert not module.in_plan.value("var.size").is_wholly_known
+    assert not value_at(module.in_plan, "var.size").is_wholly_known
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.hcl.value.value import Tristate
+from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
 
 MODULE = """\
@@ -142,6 +143,6 @@ var.on ? local.id : "a"
     ],
 )
 def test_known_before_apply(expression: str, expected: Tristate) -> None:
-    value = module_of(MODULE.replace("EXPRESSION", expression)).value("local.x")
+    value = value_at(module_of(MODULE.replace("EXPRESSION", expression)), "local.x")
     assert value.error is None
     assert value.computed is expected

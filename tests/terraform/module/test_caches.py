@@ -4,6 +4,7 @@ import pytest
 
 from splat_ls.base.span import difference
 from splat_ls.hcl.syntax.items import Attribute
+from splat_ls.terraform.module.values import inference_of, value_at
 from tests.support.modules import module_of
 
 TEXT = """
@@ -26,10 +27,10 @@ def edited(module, old, new):
 def test_inference_that_reads_no_variable(address, argument):
     module = module_of(TEXT)
     placed = module.declaration(address).placed(argument)
-    inference = module.inference(placed)
-    assert module.inference(placed) is inference
-    assert module.in_plan.inference(placed) is inference
-    assert edited(module, "default = 1", "default = 2").inference(placed) is inference
+    inference = inference_of(module, placed)
+    assert inference_of(module, placed) is inference
+    assert inference_of(module.in_plan, placed) is inference
+    assert inference_of(edited(module, "default = 1", "default = 2"), placed) is inference
 
 
 @pytest.mark.parametrize(
@@ -38,20 +39,23 @@ def test_inference_that_reads_no_variable(address, argument):
 )
 def test_interface_for_callers(old, new, is_same):
     module = module_of(TEXT)
-    assert (edited(module, old, new).interface == module.interface) is is_same
+    assert (edited(module, old, new).database.interface == module.database.interface) is is_same
 
 
 def test_a_comment_line_in_an_object_is_no_change_for_callers():
     module = module_of(TEXT)
-    assert edited(module, "[1, 2]", "{\na = 1\n}").interface == edited(module, "[1, 2]", "{\n# a\na = 1\n}").interface
+    assert (
+        edited(module, "[1, 2]", "{\na = 1\n}").database.interface
+        == edited(module, "[1, 2]", "{\n# a\na = 1\n}").database.interface
+    )
 
 
 def test_trial_leaves_an_attribute_with_the_same_text_alone():
     module = module_of(TEXT)
     count = module.declaration("terraform_data.a").placed("count")
     trial = module.with_edit(count, Attribute("count = 3", "count", 8))
-    assert trial.value("terraform_data.a").length == 3
-    assert trial.value("terraform_data.b").length == 2
+    assert value_at(trial, "terraform_data.a").length == 3
+    assert value_at(trial, "terraform_data.b").length == 2
 
 
 @pytest.mark.parametrize(("code", "is_shared"), [("[3]", True), ("[var.size]", False)])
@@ -60,4 +64,4 @@ def test_trial_is_only_evaluated_again_if_a_default_matters(code, is_shared):
     sizes = module.declaration("local.sizes").placed("value")
     reader = module.declaration("output.sizes").placed("value")
     trial = module.with_edit(sizes, Attribute(f"sizes = {code}", "sizes", 8))
-    assert (trial.inference(reader) is trial.in_plan.inference(reader)) is is_shared
+    assert (inference_of(trial, reader) is inference_of(trial.in_plan, reader)) is is_shared

@@ -6,7 +6,9 @@ import pytest
 
 from splat_ls.hcl.syntax.items import Attribute
 from splat_ls.hcl.value.display import shown
+from splat_ls.terraform.module.called_module import called_module
 from splat_ls.terraform.module.locations import locate
+from splat_ls.terraform.module.values import inference_of, single_output, value_at
 from tests.support.modules import module_of
 
 ECHO = """\
@@ -24,7 +26,7 @@ def call(name, *arguments, source="./m"):
 
 def in_plan(expression, calls, child=ECHO, others=()):
     files = {"main.tf": f"{calls}locals {{ x = {expression} }}\n", "m/main.tf": child, **dict(others)}
-    return shown(module_of(files).in_plan.value("local.x"), 200)
+    return shown(value_at(module_of(files).in_plan, "local.x"), 200)
 
 
 @pytest.mark.parametrize(
@@ -41,7 +43,9 @@ def test_calls_share_an_output_if_the_arguments_that_it_reads_are_equal(first, s
     calls = call("p", f"a = {first}", "b = 1") + call("q", f"a = {second}", "b = 2")
     module = module_of({"main.tf": calls, "m/main.tf": ECHO})
     output = module.child("p").declaration("output.a").placed("value")
-    assert (module.called("p").inference(output) is module.called("q").inference(output)) is is_shared
+    assert (
+        inference_of(called_module(module, "p"), output) is inference_of(called_module(module, "q"), output)
+    ) is is_shared
 
 
 def test_callers_in_different_modules_share_an_output():
@@ -50,7 +54,7 @@ def test_callers_in_different_modules_share_an_output():
         files[f"{name}/main.tf"] = call("m", argument, source="../m")
     root = module_of(files)
     output = root.child("p").child("m").declaration("output.a").placed("value")
-    first, same, other = [root.child(name).called("m").inference(output) for name in "pqr"]
+    first, same, other = [inference_of(called_module(root.child(name), "m"), output) for name in "pqr"]
     assert same is first
     assert (first.value.data, other.value.data) == (1, 2)
 
@@ -94,32 +98,36 @@ def test_repeated_calls_that_read_each_other_keep_their_general_outputs():
 )
 def test_a_default_does_not_stand_in_for_an_argument_that_is_not_read(files):
     module = module_of({**files, "m/main.tf": ECHO})
-    assert not module.in_plan.single_output("p", "a").is_wholly_known
+    assert not single_output(module.in_plan, "p", "a").is_wholly_known
 
 
 def test_an_edit_of_an_argument_reaches_the_called_module():
     module = module_of({"main.tf": call("p", "a = 1"), "m/main.tf": ECHO})
     *_, argument = module.files["main.tf"].sections[0].attributes()
     edited = module.with_edit(argument, Attribute("a = 2", "a", 4))
-    assert [variant.in_plan.called("p").value("output.a").data for variant in (module, edited, module)] == [1, 2, 1]
+    assert [value_at(called_module(variant.in_plan, "p"), "output.a").data for variant in (module, edited, module)] == [
+        1,
+        2,
+        1,
+    ]
 
 
 def test_variants_of_a_called_module_have_their_own_values():
-    called = module_of({"main.tf": call("p", "a = 1"), "m/main.tf": ECHO}).called("p")
-    assert called.value("output.a").data == 1
-    assert not called.with_unknown({"var.a"}).value("output.a").is_wholly_known
+    called = called_module(module_of({"main.tf": call("p", "a = 1"), "m/main.tf": ECHO}), "p")
+    assert value_at(called, "output.a").data == 1
+    assert not value_at(called.with_unknown({"var.a"}), "output.a").is_wholly_known
 
 
 def test_a_splat_that_passes_through_a_module_is_not_located_there():
     caller = "locals { ids = [{ id = 1 }][*].id }\n" + call("p", "a = local.ids")
     module = module_of({"main.tf": caller, "m/main.tf": ECHO + "locals { ids = [] }\n"})
-    assert locate(module, module.in_plan.single_output("p", "a").provenance) is None
+    assert locate(module, single_output(module.in_plan, "p", "a").provenance) is None
 
 
 def test_an_inner_call_with_unknown_keys_keeps_its_general_outputs():
     factory = call("n", 'for_each = yamldecode(file("all.yaml"))', "a = 1") + 'output "o" { value = module.n["k"] }\n'
     module = module_of({"main.tf": call("p"), "m/main.tf": factory, "m/m/main.tf": ECHO})
-    instance = module.in_plan.single_output("p", "o")
+    instance = single_output(module.in_plan, "p", "o")
     assert instance.member("fixed").data == 7
     assert not instance.member("a").is_wholly_known
 
@@ -134,7 +142,7 @@ def test_an_argument_reaches_an_output_past_a_cycle_that_is_never_evaluated():
 def test_a_splat_inside_an_output_is_located_in_the_module(value):
     child = f'variable "a" {{}}\nlocals {{\nsize = 1\nids = var.a[*].id\n}}\noutput "o" {{ value = {value} }}\n'
     module = module_of({"main.tf": call("p") + "locals { x = module.p.o.ids }\n", "m/main.tf": child})
-    path, span = locate(module, module.value("local.x").provenance_within)
+    path, span = locate(module, value_at(module, "local.x").provenance_within)
     assert (path, child[span.start : span.end]) == ("m/main.tf", "var.a[*].id")
 
 

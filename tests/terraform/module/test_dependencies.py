@@ -1,10 +1,16 @@
 """Each way to read a `Module` records a dependency. In a whole check, other reads often hide a missing one."""
 
+from functools import partial
+
 import pytest
 
 from splat_ls.base.queries import ANY_EDIT
 from splat_ls.base.span import difference
 from splat_ls.terraform.index.environments import ENVIRONMENTS
+from splat_ls.terraform.module.calls import child_for_outputs
+from splat_ls.terraform.module.inputs import variables_behind, variables_read
+from splat_ls.terraform.module.providers import schema_of
+from splat_ls.terraform.module.values import attribute_value, inference_of, scope_at, value_at
 from splat_ls.workspace.workspace import Workspace
 
 FILES = {
@@ -48,24 +54,27 @@ def value_of(module, address):
     return written(module, address).placed("value")
 
 
+def world_of_outputs(module, call):
+    return child_for_outputs(module, call, partial(attribute_value, module)).world
+
+
 READS = {
     "sources": (lambda m: m.sources.index.addresses, RENAME),
-    "revision": (lambda m: m.revision, RENAME),
     "files": (lambda m: m.files, RENAME),
     "addresses": (lambda m: m.addresses, RENAME),
     "declaration": (lambda m: m.declaration("var.z"), RENAME),
     "is_replaced": (lambda m: m.is_replaced(value_of(m, "local.outer")), ("override.tf", "other", "outer")),
     "child": (lambda m: m.child("m").addresses, ("m/main.tf", "id", "name")),
     "mentioning": (lambda m: len([*m.mentioning("var.y")]), REPOINT),
-    "variables_read": (lambda m: m.variables_read(value_of(m, "local.outer")), REPOINT),
-    "variables_behind": (lambda m: m.variables_behind("local.outer"), REPOINT),
-    "variables_behind a cycle": (lambda m: m.variables_behind("local.loop"), ("main.tf", "local.loop", "1")),
+    "variables_read": (lambda m: variables_read(m, value_of(m, "local.outer")), REPOINT),
+    "variables_behind": (lambda m: variables_behind(m, "local.outer"), REPOINT),
+    "variables_behind a cycle": (lambda m: variables_behind(m, "local.loop"), ("main.tf", "local.loop", "1")),
     "environments": (lambda m: [*m.environments], ("envs/dev.tfvars", "x = 1", "")),
     "is_in_tfvars": (lambda m: m.is_in_tfvars("var.y"), SET_Y),
-    "inference": (lambda m: m.inference(value_of(m, "local.constant")).value.data, ("main.tf", "old", "new")),
-    "child_for_outputs": (lambda m: m.in_plan.child_for_outputs("echo").world, ("main.tf", "var.x", "local.loop")),
+    "inference": (lambda m: inference_of(m, value_of(m, "local.constant")).value.data, ("main.tf", "old", "new")),
+    "child_for_outputs": (lambda m: world_of_outputs(m.in_plan, "echo"), ("main.tf", "var.x", "local.loop")),
     "template": (lambda m: m.template("note.tftpl"), ("note.tftpl", "old", "newer")),
-    "schema": (lambda m: m.schema(written(m, "aws_vpc.a").block).has_schema, ("more.tf.json", "}", "")),
+    "schema": (lambda m: schema_of(m, written(m, "aws_vpc.a").block).has_schema, ("more.tf.json", "}", "")),
 }
 
 
@@ -94,10 +103,10 @@ def test_an_edit_that_changes_the_answer_invalidates_it(workspace, tmp_path, rea
         workspace.change(str(tmp_path / name), difference(FILES[name], FILES[name].replace(old, new)))
     after = workspace.module(str(tmp_path / "main.tf"))
     assert read(after) != answer
-    assert dependencies & after.changed_since(before)
+    assert dependencies & after.database.changed_since(before.database)
 
 
-@pytest.mark.parametrize("read", [lambda m: m.value("var.size").data, lambda m: m.child_for_outputs("m").world])
+@pytest.mark.parametrize("read", [lambda m: value_at(m, "var.size").data, lambda m: world_of_outputs(m, "m")])
 def test_a_plan_does_not_reuse_an_answer_that_it_changes(workspace, tmp_path, read):
     module = workspace.module(str(tmp_path / "main.tf"))
     answer = module.cached("answer", lambda: read(module))
@@ -115,5 +124,5 @@ def test_the_scope_in_a_test_file_depends_on_every_edit(workspace, tmp_path):
     tree = workspace.tree(path)
     module = workspace.module(path).for_file(tree)
     (condition,) = tree.sections[0].attributes()
-    _, dependencies = module.track_dependencies(lambda: module.scope(condition))
+    _, dependencies = module.track_dependencies(lambda: scope_at(module, condition))
     assert ANY_EDIT in dependencies

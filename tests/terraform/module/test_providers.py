@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from splat_ls.terraform.module.values import inference_of, value_at
 from tests.support.findings import findings_of
 from tests.support.modules import module_of
 
@@ -25,7 +26,7 @@ IN_6 = ["publc_ip", "vpc"]
 def unknown_attributes(required, argument="", lock=""):
     module = module_of({"main.tf": MODULE % (required, argument), ".terraform.lock.hcl": lock})
     output = next(module.files["main.tf"].sections[0].attributes())
-    return [failure.operand.name for failure in module.inference(output).failures]
+    return [failure.operand.name for failure in inference_of(module, output).failures]
 
 
 @pytest.mark.parametrize(
@@ -80,4 +81,4 @@ def test_a_typo_in_a_nested_block():
 
 def test_google_beta_shares_a_table():
     module = module_of('resource "google_compute_network" "a" { provider = google-beta }')
-    assert module.value("google_compute_network.a").has_schema
+    assert value_at(module, "google_compute_network.a").has_schema

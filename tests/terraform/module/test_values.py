@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.hcl.value.value import Nullness, Tristate, Value
+from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
 
 VARIABLES = """\
@@ -50,15 +51,15 @@ variable "typing" {
     ],
 )
 def test_variables(name: str, type_: str, null: Nullness, sensitive: Tristate) -> None:
-    value = module_of(VARIABLES).value(f"var.{name}")
+    value = value_at(module_of(VARIABLES), f"var.{name}")
     assert (str(value.type), value.null, value.sensitive) == (type_, null, sensitive)
 
 
 def evaluated(text: str, expression: str = "", **more: str) -> Value:
     """Returns the value of an expression in a module, by default of `x`. `more` are the texts of child modules."""
     text = f"{text}\nlocals {{\n  result = {expression or 'x'}\n}}\n"
-    return module_of({"main.tf": text, **{f"{name}/main.tf": each for name, each in more.items()}}).value(
-        "local.result"
+    return value_at(
+        module_of({"main.tf": text, **{f"{name}/main.tf": each for name, each in more.items()}}), "local.result"
     )
 
 
@@ -188,11 +189,11 @@ def test_cycles_are_unknown_whoever_asks_first() -> None:
     text = "locals {\n  a = [local.b, local.d]\n  b = [local.c]\n  c = [local.a]\n  d = [local.b]\n  e = [local.a]\n}\n"
     for first in "abcde":
         module = module_of(text)
-        module.value(f"local.{first}")
-        types = [str(module.value(f"local.{name}").type) for name in "abcde"]
+        value_at(module, f"local.{first}")
+        types = [str(value_at(module, f"local.{name}").type) for name in "abcde"]
         assert types == ["unknown"] * 5
 
 
 def test_long_chains_end() -> None:
     text = "".join(f"  a{number} = [local.a{number + 1}]\n" for number in range(2000))
-    assert str(module_of(f"locals {{\n{text}}}\n").value("local.a0").type).startswith("tuple")
+    assert str(value_at(module_of(f"locals {{\n{text}}}\n"), "local.a0").type).startswith("tuple")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from splat_ls.hcl.value.display import shown
+from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
 from tests.support.terraform import outputs, write
 
@@ -71,8 +72,8 @@ resource "terraform_data" "b" {
 )
 def test_values_by_default(expression: str, expected: str | None) -> None:
     module = module_of(f"{VARIABLES}locals {{\n  x = {expression}\n}}\n")
-    assert shown(module.in_plan.value("local.x"), 200) == expected
-    assert module.value("local.x").data is not False
+    assert shown(value_at(module.in_plan, "local.x"), 200) == expected
+    assert value_at(module, "local.x").data is not False
 
 
 def test_files_set_variables() -> None:
@@ -83,15 +84,15 @@ def test_files_set_variables() -> None:
         "other.tfvars": "on = false\n",
     }
     defaults = module_of(files).in_plan
-    values = {name: shown(defaults.value(f"var.{name}"), 200) for name in ("on", "names", "required")}
+    values = {name: shown(value_at(defaults, f"var.{name}"), 200) for name in ("on", "names", "required")}
     assert values == {"on": "true", "names": '["$${a}"]', "required": '{ aé = "1.5" }'}
     assert module_of(files).files.keys() == {"main.tf"}
 
 
 def test_defaults_of_some_variables() -> None:
     module = module_of(VARIABLES).with_unknown({"var.names"})
-    assert module.value("var.on").data is False
-    assert module.value("var.names").length is None
+    assert value_at(module, "var.on").data is False
+    assert value_at(module, "var.names").length is None
 
 
 TFVARS_BY_PRECEDENCE = [
@@ -113,7 +114,7 @@ def competing_tfvars(count):
 
 @pytest.mark.parametrize("count", [2, 3, 4, 5])
 def test_the_last_tfvars_file_wins(count):
-    assert module_of(competing_tfvars(count)).in_plan.value("var.n").data == count
+    assert value_at(module_of(competing_tfvars(count)).in_plan, "var.n").data == count
 
 
 @pytest.mark.engine
@@ -130,4 +131,4 @@ def test_the_engine_reads_tfvars_in_the_same_order(tmp_path, count):
 )
 def test_a_default_is_only_shown_if_it_is_definitely_no_secret(argument, flag, is_shown):
     module = module_of(f'variable "v" {{\n  default = 1\n  {argument} = {flag}\n}}\n')
-    assert (shown(module.in_plan.value("var.v"), 200) == "1") is is_shown
+    assert (shown(value_at(module.in_plan, "var.v"), 200) == "1") is is_shown

@@ -12,7 +12,7 @@ from splat_ls.hcl.value.display import type_outline
 from splat_ls.hcl.value.pretty import single_line
 from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.value import Tristate, Value, unknown_value
-from splat_ls.terraform.module.block_scope import look_up
+from splat_ls.terraform.module.values import look_up
 from splat_ls.terraform.schemas.table import argument_type, resource_schema
 from tests.support.modules import module_of
 
