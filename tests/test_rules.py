@@ -7,7 +7,7 @@ import re
 import pytest
 
 from splat_ls.hcl.syntax.nodes import Traversal
-from splat_ls.lint.rule import Category, Rule
+from splat_ls.lint.rule import ExpressionRule, LatentRule, NameRule, Rule, StaticRule, SyntaxRule, TfvarsRule
 from splat_ls.rules import RULES
 from splat_ls.terraform.index.declaration import declarations
 from splat_ls.terraform.semantic.context import AttributeContext
@@ -28,17 +28,27 @@ def test_the_page_ends_with_what_fix_does(rule: Rule) -> None:
     assert bool(re.search("`fix` (?!changes nothing)", last_paragraph)) is (True in applied)
 
 
-@pytest.mark.parametrize(
-    "rule", [rule for rule in RULES if rule.category is not Category.NAMES], ids=lambda rule: rule.code
-)
+@pytest.mark.parametrize("rule", [rule for rule in RULES if not isinstance(rule, NameRule)], ids=lambda rule: rule.code)
 def test_examples_parse_and_declare_each_name_once(rule: Rule) -> None:
     module = module_of(files_of(rule.examples))
     sections = module.files["main.tf"].sections
     declared = [declaration.address for section in sections for declaration in declarations("main.tf", section)]
     assert len(declared) == len(set(declared))
     for placed in (placed for section in sections for placed in section.attributes()):
-        assert placed.attribute.value or rule.category in (Category.INVALID, Category.SYNTAX)
+        assert placed.attribute.value or isinstance(rule, StaticRule | SyntaxRule)
         for node, context in AttributeContext(module, placed).nodes(Traversal):
             in_scope = {*context.scope.bound, "count", "each", "path"}
             if (found := leading_address(node)) and node.source.name not in in_scope:
                 assert found in declared
+
+
+@each_rule
+def test_a_hook_needs_the_base_class_that_gets_it_called(rule: Rule) -> None:
+    bases = {
+        "check_shapes": ExpressionRule,
+        "check": ExpressionRule | LatentRule,
+        "explain": ExpressionRule,
+        "check_tfvars": TfvarsRule,
+        "check_names": NameRule,
+    }
+    assert [hook for hook, base in bases.items() if hasattr(rule, hook) and not isinstance(rule, base)] == []

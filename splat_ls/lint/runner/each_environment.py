@@ -18,7 +18,7 @@ from splat_ls.lint.finding import Finding
 from splat_ls.lint.fix_validation.validate_fix import Depth, valid_fixes
 from splat_ls.lint.fixes.fix import Applicability, Fix
 from splat_ls.lint.messages.message import Message
-from splat_ls.lint.rule import Category, Rule, Violation
+from splat_ls.lint.rule import Rule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext
@@ -51,7 +51,8 @@ def in_each_environment(
     merged = []
     for by_name in versions.values():
         working = [in_environment for name, in_environment in attributes.items() if name not in by_name]
-        if working and next(iter(by_name.values())).category in (Category.LEGACY, Category.LATENT):
+        topics = next(iter(by_name.values())).topics
+        if working and (Topic.LEGACY in topics or Topic.LATENT in topics):
             # Drop a `LEGACY` or `LATENT` finding that some environments lack.
             # Those environments can only lack the finding because they report a real failure instead.
             # For example, `var.hosts.*.name` gets `legacy-splat` where `hosts` is a list, and `map-splat` where it's a

@@ -1,20 +1,23 @@
 """The codes under which earlier versions reported a finding, so that what users have hidden stays hidden.
 
-When a change moves findings to another rule, make `former_codes` yield their old code, preferably from a table.
+When a change moves findings to another rule, make `_former_codes` yield their old code, preferably from a table.
 `scripts/compare.py` shows the hidden findings that reappear. Never change an existing case, because users rely on it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
+from splat_ls.base.record import replace
 from splat_ls.hcl.syntax.nodes import Tuple, has_splat
 from splat_ls.hcl.value.type import Kind
 from splat_ls.lint.failures.absence import missing_instance
 from splat_ls.lint.failures.failure_site import FailureSite, SiteKind
-from splat_ls.lint.rule import Violation
+from splat_ls.lint.finding import Finding
+from splat_ls.lint.rule import AbsenceRule, Violation
 from splat_ls.lint.runner.reported import ReportedViolation
+from splat_ls.lint.settings import Settings, Severity
 from splat_ls.terraform.module.variant import World
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
@@ -49,11 +52,44 @@ _FORMERLY_TYPE_MISMATCH: Final = frozenset({"chunklist", "compact", "index", "ma
 """Passing a single object to one of these functions used to be a `type-mismatch`. Today it's a `missing-splat`."""
 
 
-def former_codes(reported: ReportedViolation) -> Iterator[str]:
+def with_former_codes(finding: Finding, reported: ReportedViolation, settings: Settings) -> Finding:
+    """Adds a finding's former codes, and applies their settings. The severity may become `OFF`.
+
+    This step can't wait until the findings of a file are merged, because merging picks findings by their severity.
+    """
+    former = tuple(_former_codes(reported))
+    severity = _inherited_severity(reported, former, settings) or finding.severity
+    return replace(finding, severity=severity, former_codes=(*former, *_overlapping_codes(reported.violation)))
+
+
+def _inherited_severity(reported: ReportedViolation, former: Sequence[str], settings: Settings) -> Severity | None:
+    """Returns the setting of a former code, if it still applies to the violation."""
+    has_own_setting = reported.rule.code in settings.rules
+    earlier = [settings.rules[code] for code in former if code in settings.rules and code not in settings.unselected]
+    hiding = [severity for severity in earlier if severity in (Severity.OFF, Severity.HINT)]
+    is_at_call = reported.world is World.CALL
+    if hiding and (is_at_call or not has_own_setting):
+        # The user has hidden the rule that used to report this finding, so keep the finding hidden.
+        # A setting for today's rule overrides that, except at a module call. There, earlier releases only read the
+        # former code's setting. For example, `map-splat` at a call used to be `type-mismatch`, so
+        # `type-mismatch = "off"` still hides the finding, despite `map-splat = "error"`.
+        return hiding[0]
+    if has_own_setting:
+        return None
+    if earlier and is_at_call:
+        return earlier[0]
+    if reported.is_about_written_shape and Severity.ERROR in earlier:
+        # A default or tfvars value of the wrong shape used to be reported as `fails-by-default`. If the user has made
+        # a former code an error, keep that severity, so that a failing check doesn't start to pass.
+        return Severity.ERROR
+    return None
+
+
+def _former_codes(reported: ReportedViolation) -> Iterator[str]:
     """Yields the codes under which earlier versions reported a violation."""
     if reported.rule.code in _NEVER_MOVED:
         return
-    lacks_value = reported.blamed.lacks_value if reported.blamed else reported.rule.explains_absence
+    lacks_value = reported.blamed.lacks_value if reported.blamed else isinstance(reported.rule, AbsenceRule)
     if code := _BY_WORLD.get((reported.world, lacks_value)):
         yield code
     if reported.rule.code == "map-splat":
@@ -61,7 +97,7 @@ def former_codes(reported: ReportedViolation) -> Iterator[str]:
     yield from _older_codes(reported.rule.code, reported.violation)
 
 
-def overlapping_codes(violation: Violation) -> Iterator[str]:
+def _overlapping_codes(violation: Violation) -> Iterator[str]:
     """Yields the codes of rules that could also report the failure of `violation`.
 
     Which rule reports a failure depends on how much splat-ls can infer, and any release can change that.

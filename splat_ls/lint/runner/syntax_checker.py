@@ -11,7 +11,7 @@ from splat_ls.hcl.syntax.parse_errors import ParseError, ParseErrorKind, parse_e
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.messages.message import Message
-from splat_ls.lint.rule import Category, Rule
+from splat_ls.lint.rule import Rule, SyntaxRule
 from splat_ls.lint.runner.attribute_checker import Unchecked
 from splat_ls.lint.settings import Settings, Severity
 
@@ -37,14 +37,13 @@ def find_errors(
 def syntax_findings(errors: Iterable[ParseError], rules: Sequence[Rule], settings: Settings) -> Iterator[PlacedFinding]:
     """Yields the findings for syntax errors. If their rule is off, `errors` isn't iterated, so nothing is parsed."""
     for rule in rules:
-        severity = settings.rules.get(rule.code, rule.severity)
-        if rule.category is not Category.SYNTAX or severity is Severity.OFF:
+        if not isinstance(rule, SyntaxRule) or not rule.is_on(settings):
             continue
         for error in errors:
             if error.kind is ParseErrorKind.UNSUPPORTED:
                 continue
             # `check` passes an argument outside of any block, unless it has a splat. A hint still shows it in editors.
             is_tolerated = error.kind is ParseErrorKind.OUTSIDE and not error.may_hide_splat
-            shown = Severity.HINT if is_tolerated else severity
+            severity = Severity.HINT if is_tolerated else rule.severity_in(settings)
             message = Message(error.reason)
-            yield 0, Finding(rule.code, shown, error.span, message, anchor=error.anchor, category=rule.category)
+            yield 0, Finding(rule.code, severity, error.span, message, anchor=error.anchor, topics=rule.topics)

@@ -1,10 +1,10 @@
 from __future__ import annotations
 
-from splat_ls.lint.rule import Category, Rule
+from splat_ls.lint.rule import SyntaxRule
 from splat_ls.lint.settings import Severity
 
 
-class InvalidSyntax(Rule):
+class InvalidSyntax(SyntaxRule):
     """Code that doesn't parse.
 
     Broken code can't be checked, and it can hide mistakes in the code that depends on it:
@@ -28,7 +28,6 @@ class InvalidSyntax(Rule):
     code = "syntax-error"
     severity = Severity.ERROR
     summary = "Code that doesn't parse"
-    category = Category.SYNTAX
     examples = """
 variable "hosts" {
   type = list(object({ id = string }))

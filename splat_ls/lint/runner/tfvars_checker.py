@@ -15,12 +15,12 @@ from splat_ls.lint.finding import Finding, PlacedFinding
 from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.messages.message import Message
 from splat_ls.lint.messages.redaction import place_in_type
-from splat_ls.lint.rule import Rule
+from splat_ls.lint.rule import Rule, TfvarsRule
 from splat_ls.lint.runner.file_checker import comments_in, unsuppressed
 from splat_ls.lint.runner.grouping import by_cause
 from splat_ls.lint.runner.suppression import Suppressions
 from splat_ls.lint.runner.syntax_checker import syntax_findings
-from splat_ls.lint.settings import Settings, Severity
+from splat_ls.lint.settings import Settings
 from splat_ls.terraform.index.data_tree import ReadError
 from splat_ls.terraform.index.declaration import tfvars_address
 from splat_ls.terraform.module.module import Module
@@ -97,7 +97,7 @@ def _findings(
     """Returns the findings of one variable's value, in source order."""
     findings = []
     for rule in rules:
-        if settings.rules.get(rule.code) is Severity.OFF:
+        if not isinstance(rule, TfvarsRule) or not rule.is_on(settings):
             continue
         for violation in rule.check_tfvars(value):
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
@@ -116,7 +116,7 @@ def _findings(
                 place += f".{fixes[0].replacement}"
             finding = Finding(
                 rule.code,
-                settings.rules.get(rule.code) or violation.severity or rule.severity,
+                rule.severity_in(settings, violation.severity),
                 violation.span or _short_span(violation.context),
                 Message(violation.message),
                 fixes=fixes,

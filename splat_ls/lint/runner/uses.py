@@ -14,7 +14,7 @@ from splat_ls.base.span import Span
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.failures.shared_cause import SharedCause
 from splat_ls.lint.finding import Finding, PlacedFinding
-from splat_ls.lint.rule import Rule
+from splat_ls.lint.rule import NameRule, Rule
 from splat_ls.lint.runner.attribute_checker import WITHOUT_FIXES, is_trivial, try_check_attribute
 from splat_ls.lint.runner.name_checker import name_findings
 from splat_ls.lint.settings import Settings
@@ -47,11 +47,12 @@ def uses_in(
         # Cache offsets relative to the attribute, because a local can move in its block without being invalidated.
         return [use.shifted(-attribute.placed.start) for use in uses if use.cause]
 
+    name_rules = [rule for rule in rules if isinstance(rule, NameRule)]
     file_module = module.for_file(tree)
     for start, section in zip(tree.starts, tree.sections, strict=False):
         if section.block is None or not touches(Span(start, start + len(section.text))):
             continue
-        yield from ((start, use) for use in name_findings(section.block, module, rules, Settings()) if use.cause)
+        yield from ((start, use) for use in name_findings(section.block, module, name_rules, Settings()) if use.cause)
         for placed in section.attributes():
             if touches(placed.text_span.shifted(start)) and not is_trivial(file_module, placed):
                 uses = AttributeContext(file_module, placed).cached((uses_in, *rules), find)

@@ -6,12 +6,12 @@ from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.fixes.replace import replace_node
-from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.rule import ExpressionRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.semantic.context import NodeContext
 
 
-class CountUnknown(Rule):
+class CountUnknown(ExpressionRule):
     """`count` that's only known after apply.
 
     Terraform needs the number of instances for the plan, but the ID of a new resource isn't known yet. So this fails

@@ -3,7 +3,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from splat_ls.hcl.syntax.items import Block
-from splat_ls.lint.rule import Category, NameViolation, Rule
+from splat_ls.lint.rule import NameRule, NameViolation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import LABELS
 from splat_ls.terraform.index.file_names import is_override
@@ -11,7 +11,7 @@ from splat_ls.terraform.module.locations import FilePlace
 from splat_ls.terraform.module.module import Module
 
 
-class DuplicateName(Rule):
+class DuplicateName(NameRule):
     """Name that's declared twice.
 
     A module can only have one variable, local, output, resource, data source or module call of each name:
@@ -29,7 +29,6 @@ class DuplicateName(Rule):
     code = "duplicate-name"
     severity = Severity.WARNING
     summary = "Name that's declared twice"
-    category = Category.NAMES
     examples = """
 resource "aws_subnet" "private" {}
 resource "aws_subnet" "private" {}  # duplicate-name

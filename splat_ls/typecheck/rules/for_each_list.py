@@ -7,7 +7,7 @@ from splat_ls.hcl.syntax.nodes import Step
 from splat_ls.hcl.value.failure import ExpectedBy
 from splat_ls.hcl.value.type import Kind
 from splat_ls.lint.failures.failure_site import failures_at
-from splat_ls.lint.rule import Rule, Topic, Violation
+from splat_ls.lint.rule import ExpressionRule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
@@ -17,7 +17,7 @@ from splat_ls.typecheck.fixes.for_each import with_known_keys
 _NOT_STRINGS: Final = frozenset({Kind.OBJECT, Kind.MAP, Kind.LIST, Kind.SET, Kind.TUPLE, Kind.NUMBER, Kind.BOOL})
 
 
-class ForEachList(Rule):
+class ForEachList(ExpressionRule):
     """`for_each` with a list.
 
     `for_each` requires a map or a set of strings, because each instance needs a key. Splats, `[for …]` expressions and

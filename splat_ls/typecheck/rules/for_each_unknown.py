@@ -2,12 +2,12 @@ from __future__ import annotations
 
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import FailureSite
-from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.rule import ExpressionRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.typecheck.fixes.for_each import with_known_keys
 
 
-class ForEachUnknown(Rule):
+class ForEachUnknown(ExpressionRule):
     """`for_each` keys that are only known after apply.
 
     Terraform needs the keys to plan the instances, but the ID of a new resource isn't known yet:

@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from splat_ls.hcl.syntax.nodes import Binary, Tuple
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness, Value
-from splat_ls.lint.rule import Rule, Violation
+from splat_ls.lint.rule import ExpressionRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.semantic.context import AttributeContext
 from splat_ls.typecheck.fixes.comparisons import with_same_types
 
 
-class ListComparison(Rule):
+class ListComparison(ExpressionRule):
     """Comparison between a list and `[…]`.
 
     Brackets create a tuple. Terraform never considers a list and a tuple equal, even if they have the same elements:

@@ -6,7 +6,7 @@ import pytest
 
 from splat_ls.base.span import TextEdit, apply_edits
 from splat_ls.lint.fixes.fix import Fix
-from splat_ls.lint.rule import Rule, type_violation
+from splat_ls.lint.rule import ExpressionRule, type_violation
 from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings, Severity
 from tests.support.findings import files_of, findings_of
@@ -128,7 +128,7 @@ def test_a_fix_beyond_the_budget_is_left_to_the_author():
     assert finding.best_fix is None
 
 
-class Unclosed(Rule):
+class Unclosed(ExpressionRule):
     """Proposes an edit that doesn't parse."""
 
     code = "unclosed"

@@ -2,14 +2,14 @@
 
 import pytest
 
-from splat_ls.lint.rule import Rule
+from splat_ls.lint.rule import ExpressionRule
 from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from tests.support.modules import module_of
 
 
-class Crashing(Rule):
+class Crashing(ExpressionRule):
     code = "crashing"
     severity = Severity.ERROR
 
