@@ -1,4 +1,4 @@
-// Writes a setting for each rule into package.json, as `splat-ls rules` describes it.
+// Writes a setting for each group into package.json, and one for each rule as `splat-ls rules` describes it.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -10,9 +10,16 @@ const { configuration } = extension.contributes;
 const isOther = ([key, { deprecationMessage }]) => deprecationMessage || !key.startsWith("splatLs.rules.");
 const others = Object.entries(configuration.properties).filter(isOther);
 const severities = ["error", "warning", "information", "hint", "off"];
-const settings = rules.map(({ code, severity, summary }, order) => [
-  `splatLs.rules.${code}`,
-  { order, scope: "resource", type: "string", enum: severities, default: severity, markdownDescription: `${summary}.` },
+const groups = Object.entries({
+  splat: "All rules about splats. A rule's own setting wins.",
+  typecheck: "All rules about types, instances and names. Turn them off to check only splats and syntax. A rule's own setting wins.",
+}).map(([name, markdownDescription], order) => [
+  `splatLs.rules.${name}`,
+  { order, scope: "resource", type: "string", enum: ["on", "off"], default: "on", markdownDescription },
 ]);
-configuration.properties = Object.fromEntries([...settings, ...others]);
+const settings = rules.map(({ code, severity, summary }, index) => [
+  `splatLs.rules.${code}`,
+  { order: groups.length + index, scope: "resource", type: "string", enum: severities, default: severity, markdownDescription: `${summary}.` },
+]);
+configuration.properties = Object.fromEntries([...groups, ...settings, ...others]);
 writeFileSync("package.json", `${JSON.stringify(extension, null, 2)}\n`);

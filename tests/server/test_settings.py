@@ -82,3 +82,12 @@ def test_mistakes_are_shown_in_one_message(tmp_path: Path) -> None:
     assert editor.messages == [f"splat-ls: {tmp_path / '.splat-ls.toml'}:1: Unknown setting `[x] (command:y)`."]
     editor = Editor(tmp_path, settings={"exclude": 1, "something": 2})
     assert editor.messages == ["splat-ls: `exclude` must be a list of globs. Unknown setting `something`."]
+
+
+def test_an_editor_turns_a_group_back_on(tmp_path: Path) -> None:
+    (tmp_path / ".splat-ls.toml").write_text('rules.splat = "off"\n', "utf-8")
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", SPLAT)
+    assert file.findings == []
+    editor.tell("workspace/didChangeConfiguration", {"settings": {"splat-ls": {"rules": {"splat": "on"}}}})
+    assert [finding["code"] for finding in file.findings] == ["legacy-splat"]

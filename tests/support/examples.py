@@ -12,8 +12,8 @@ CODES = "|".join(rule.code for rule in RULES)
 EXPECTED = re.compile(rf"# ({CODES})(?:: (.*?))?(?=  # |$)")
 
 
-def rules_in(folder):
-    return [pytest.param(rule, id=rule.code) for rule in RULES if rule.__module__.startswith(f"splat_ls.{folder}.")]
+def rules_in(group):
+    return [pytest.param(rule, id=rule.code) for rule in RULES if rule.group == group]
 
 
 def check_examples(rule, snapshots):
