@@ -9,6 +9,7 @@ from splat_ls.base.markup import code_span
 from splat_ls.hcl.syntax.nodes import AttributeStep, Call, For, Object, Parentheses, Traversal, Tuple
 from splat_ls.hcl.syntax.parser import parse_expression
 from splat_ls.hcl.syntax.unparse import one_line
+from splat_ls.lint.messages.shorten import truncated
 from splat_ls.terraform.semantic.context import NodeContext
 
 _MAX_CODE: Final = 40
@@ -40,7 +41,7 @@ def _abridged(text: str) -> str:
             ends_in_attribute = isinstance(steps[-1], AttributeStep)
             if ends_in_attribute or len(text) - start <= _MAX_CODE:
                 return head + text[start:] if start == source.end else f"{head}…{text[start + 1 :]}"
-    return f"{text[: _MAX_CODE - 1]}…"
+    return truncated(text, _MAX_CODE)
 
 
 def short_code(text: str) -> str | None:

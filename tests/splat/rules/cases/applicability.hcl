@@ -283,7 +283,7 @@ resource "terraform_data" "this" {
 ### A local that fails gives no instances
 locals { users = merge([for team in var.teams : { for user in team.users : user => team.name }]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
-#> unsafe: Use `merge([for te… team.name }]...)` for the whole call
+#> unsafe: Use `merge([…]...)` for the whole call
 resource "terraform_data" "this" { for_each = local.users }
 
 locals {

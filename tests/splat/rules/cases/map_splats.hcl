@@ -204,7 +204,7 @@ locals { a = merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra)[*].cid
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `merge(…)` is a map, not a list
 #> manual: Use `values(merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra))[*].cidr`
 #> manual: Use `[for o in merge({ a = { cidr = "a" }, b = { cidr = "b" } }, var.extra) : o.cidr]`
-#> manual: Use `{ for k, o in merge({ a = {…}, var.extra) : k => o.cidr }` (keeps the keys)
+#> manual: Use `{ for k, o in … : k => o.cidr }` (keeps the keys)
 
 variable "subnets" {}
 variable "extra" { default = {} }

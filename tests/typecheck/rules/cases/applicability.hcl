@@ -356,7 +356,7 @@ resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 #> unsafe: Use `flatten([for team in var.teams : [length(terraform_data.site)]])` instead of `[for …]`
-#> manual: Use `[for o in element([for …a.site)]], 0) : upper(o)]` for the `upper` call
+#> manual: Use `[for o in … : upper(o)]` for the `upper` call
 
 ### `length` would count something else after `flatten`
 locals {

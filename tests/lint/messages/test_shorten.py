@@ -1,0 +1,39 @@
+"""Long advice loses what the reader has on the screen, and is never cut inside a word."""
+
+import pytest
+
+from splat_ls.lint.messages.shorten import shortened
+from tests.support.findings import check
+
+LONG = "aws_route_table_association.private"
+ITEMS = ", ".join(f"key_{number} = true" for number in range(20))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "shown"),
+    [
+        ("var.subnets", "one(var.subnets)", "one(var.subnets)"),
+        ("@", "one(@)", "one(…)"),
+        ("@.id", "@[0].id", "…[0].id"),
+        ("@.id", "one(@[*].id)", "one(…[*].id)"),
+        ("@.*.id", "values(@)[*].id", "values(…)[*].id"),
+        ("@.[*].id", "@[*].id", "…[*].id"),
+        ("[@[*].id]", "@[*].id", "…[*].id"),
+        ("@[*].id", "{ for k, o in @ : k => o.id }", "{ for k, o in … : k => o.id }"),
+        ("@.subnet_ids", "@.subnet_id", "….subnet_id"),
+        ("merge([for o in @ : o.tags])", "merge([for o in @ : o.tags]...)", "merge([…]...)"),
+        (f"{{ {ITEMS}, a = b }}", f"{{ {ITEMS}, a = [b] }}", "{ …, a = [b] }"),
+        ("x", "[for k in var.availability_zones : x[k].id]", "[for k in var.availability_zones : x[k].id]"),
+        ("x", "concat(x, @, @)", "concat(x, @, …"),
+        ("x", "long_name" * 9, "long_name" * 9),
+    ],
+)
+def test_shortened(old, new, shown):
+    assert shortened(new.replace("@", LONG), old.replace("@", LONG), width=20) == shown.replace("@", LONG)
+
+
+def test_a_map_splat_with_a_real_name():
+    (finding,) = check(
+        f'resource "aws_route_table_association" "private" {{ for_each = {{}} }}\nlocals {{ ids = {LONG}[*].id }}'
+    )
+    assert finding.full_message == f"`{LONG}` uses `for_each`, so it's a map, not a list: use `values(…)[*].id`"
