@@ -151,3 +151,10 @@ def test_a_repair_comes_before_a_new_spelling(tmp_path):
     (respelling,) = [action for action in found if action["title"] == "Use `var.hosts[*].name`"]
     assert not respelling.get("isPreferred")
     assert "Legacy splat syntax" in [diagnostic["message"] for diagnostic in file.findings]
+
+
+def test_the_preferred_fix_is_the_one_in_the_message(tmp_path):
+    file = Editor(tmp_path).open("main.tf", 'resource "aws_vpc" "main" {}\nlocals { id = aws_vpc.main.*.id[0] }\n')
+    assert [finding["message"] for finding in file.findings] == ["Legacy splat syntax: use `aws_vpc.main.id`"]
+    menu = file.actions(file.text.index("*"))
+    assert [action["title"] for action in menu if action.get("isPreferred")] == ["Use `aws_vpc.main.id`"]

@@ -87,9 +87,7 @@ async def test_a_legacy_splat(write):
 
 async def test_an_index_after_a_legacy_splat_applies_to_the_list(write):
     splat = write("var.hosts.*.name[0]")
-    assert await splat.diagnostics() == [
-        "`[0]` applies to the whole list, not to each element: use `var.hosts[0].name`"
-    ]
+    assert await splat.diagnostics() == ["Legacy splat syntax: use `var.hosts[0].name`"]
     assert await splat.hover() == [
         "The `name` of the first element: `[0]` applies to the whole list",
         "[for o in var.hosts : o.name][0]",

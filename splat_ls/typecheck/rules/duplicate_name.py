@@ -21,7 +21,7 @@ class DuplicateName(NameRule):
 
     Override files don't count, nor does a `.tofu` file that replaces a `.tf` file. Different files are only compared in
     a folder that has a `terraform` block. Other folders often hold unrelated snippets.
-    A local that's set twice in one block is a `syntax-error`.
+    A duplicate within one file is an error, and a local that's set twice in one block is a `syntax-error`.
 
     `fix` changes nothing, even with `--unsafe`.
     """
@@ -71,5 +71,6 @@ variable "zone" {
                 declaration.span,
                 f"{name} is already declared",
                 anchor=declaration.start,
+                severity=Severity.ERROR if first.path == declaration.path else Severity.WARNING,
                 origin=FilePlace(f"{name} is first declared", first.path, index.span(first)),
             )

@@ -3,9 +3,9 @@ resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 resource "terraform_data" "this" {
   count = var.on ? 1 : 0
   input = [aws_instance.maybe.*.ipv6_addresses[0], aws_instance.maybe.*.ipv6_addresses[count.index]]
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `aws_instance.maybe[0].ipv6_addresses`
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[count.index]` applies to the whole list, not to each element
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `aws_instance.maybe[count.index].ipv6_addresses`
 }
 
@@ -22,24 +22,24 @@ locals { a = aws_instance.web.*.ipv6_addresses[0] }
 
 ### Only for a resource's attribute that's known to be a list may the index be meant for each element
 locals { a = other_thing.two.*.id[0] }
-#>           ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `other_thing.two[0].id`
 
 locals { a = var.any.*.id[0] }
-#>           ^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.any[*].id)[0]`
 #> manual: Use `var.any[*].id[0]` (for each element)
 
 ### An empty list doesn't help if an index follows
 variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
 locals { a = var.pool.nodes.*.id[0] }
-#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `var.pool.nodes[0].id`
 #>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
 
 variable "pool" { type = object({ nodes = optional(list(object({ id = string }))) }) }
 locals { a = var.pool.nodes.*.id[*] }
-#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.pool.nodes[*].id)[*]`
 #>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool.nodes` is null
 #> unsafe: Use `coalesce(var.pool.nodes, [])` instead of `var.pool.nodes`
@@ -53,7 +53,7 @@ locals { a = var.pools[*].taints.*.key[*] }
 
 ### The steps after a legacy splat stay
 resource "terraform_data" "this" { for_each = terraform_data.three.*.id[*] }
-#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(terraform_data.three[*].id)[*]`
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
 #> manual: Use `{ for i, o in terraform_data.three.*.id[*] : i => o }`

@@ -452,7 +452,7 @@ locals { a = keys(terraform_data.application_load_balancer_public_listener[*]) }
 
 ### A typo after the bare legacy splat of one object
 locals { a = { name = "web", zone = "eu" }.*[0].nmae }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `({ name = "web", zone = "eu" }[*])[0].nmae`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ name = "web", zone = "eu" }.*[0]` has no `nmae`
 #> unsafe: Use `{ name = "web", zone = "eu" }.*[0].name`

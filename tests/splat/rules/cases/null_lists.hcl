@@ -52,7 +52,7 @@ locals { a = length(length(var.extra) > 0 ? var.null_list : []) }
 #> unsafe: Use `coalesce(var.null_list, [])`
 
 locals { a = var.on ? var.null_list.*.name[0] : "" }
-#>                    ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>                    ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `var.null_list[0].name`
 #>                    ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
 

@@ -8,11 +8,11 @@ locals { a = join("", terraform_data.single[*].input) }
 #> unsafe: Use `[terraform_data.single.input]`
 
 locals { a = terraform_data.single.*.id[var.size] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[var.size]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(terraform_data.single[*].id)[var.size]`
 
 locals { a = var.null_object.*.name[0] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.null_object[*].name)[0]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 
@@ -44,7 +44,7 @@ locals { a = var.host[*].name[0] }
 #> manual: Use `one(var.host[*].name)`
 
 locals { a = var.host.*.name[0] }
-#>           ^^^^^^^^^^^^^^^ information legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.host[*].name)[0]`
 
 locals { a = [for value in var.host : value.name if var.on] }

@@ -18,7 +18,7 @@ locals { a = aws_instance.*.id[0] }
 
 ### Legacy splats
 locals { a = var.hosts.*.name[index(var.names, "a-name-that-is-rather-long")] }
-#>           ^^^^^^^^^^^^^^^^ information legacy-splat-index: The index applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `var.hosts[index(var.names, "a-name-that-is-rather-long")].name`
 
 locals { a = false ? var.hosts.*.nics[0] : [] }
@@ -45,13 +45,13 @@ locals { a = var.zones.1 }
 
 ### A splat after a legacy splat is meant for each element
 locals { a = flatten(var.hosts.*.nics[*].ip) }
-#>                   ^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#>                   ^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> manual: Use `var.hosts[*].nics[*].ip` (for each element)
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: Each element is a list, so it has no `ip`
 #> manual: Use `var.hosts[*].nics[*].ip` (for each element)
 
 locals { a = var.any.*.nics[*].ip }
-#>           ^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.any[*].nics)[*].ip`
 #> manual: Use `var.any[*].nics[*].ip` (for each element)
 
@@ -67,7 +67,7 @@ resource "terraform_data" "this" {
 ### No safe fix respells two splats that fail with the default
 variable "servers" { default = [{ nics = [{ ip = "a" }] }] }
 locals { a = var.servers.*.nics[*].ip }
-#>           ^^^^^^^^^^^^^^^^^^ information legacy-splat-index: `[*]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> manual: Use `var.servers[*].nics[*].ip` (for each element)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: With the default of `var.servers`, each element is a list, so it has no `ip`
 #> manual: Use `var.servers[*].nics[*].ip` (for each element)
