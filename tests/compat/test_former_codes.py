@@ -62,6 +62,8 @@ locals { nested = [var.hosts] }
         ('input = "id-${sort(var.hosts[*].name)}"', "type-mismatch", "splat-in-string"),
         ('input = "id-${module.net.subnets[*].id}"', "splat-in-string", "map-splat"),
         ('input = [for key in ["b"] : terraform_data.m[key].id]', "type-mismatch", "wrong-instance-key"),
+        ("input = { a = var.hosts }[*].name", "unknown-attribute", "map-splat"),
+        ('input = "id-${tomap({ a = var.hosts })[*].name}"', "splat-in-string", "map-splat"),
         ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
         ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
     ],

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from splat_ls.base.record import replace
-from splat_ls.hcl.syntax.nodes import Tuple, has_splat
+from splat_ls.hcl.syntax.nodes import Tuple, has_splat, step_name
 from splat_ls.hcl.value.type import Kind
 from splat_ls.lint.failures.absence import missing_instance
 from splat_ls.lint.failures.failure_site import FailureSite, SiteKind
@@ -23,7 +23,7 @@ from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
 from splat_ls.terraform.semantic.references import block_reference, number_of
 from splat_ls.terraform.semantic.splat_site import SplatRole
-from splat_ls.terraform.semantic.splats import Splat
+from splat_ls.terraform.semantic.splats import Splat, splats
 
 _BY_WORLD: Final = {
     # The key is `(world, lacks_value)`, where `lacks_value` means that the failing value is null, empty or missing.
@@ -172,6 +172,11 @@ def _type_errors_of_objects(reported: ReportedViolation) -> Iterator[str]:
     sites = [FailureSite(violation.context.attribute, failure) for failure in violation.explains]
     if reported.blamed:
         sites = [reported.blamed.failure.site]
+    for found in filter(_seemed_to_read_key, splats(sites[0].context if sites else violation.context)):
+        yield from (_TYPE_ERRORS[site.kind] for site in sites)
+        yield from _codes_of_use(found.context)
+        if found.site.rest:
+            yield "legacy-splat-index"
     for site in sites:
         if splat := site.splat:
             source = splat.source_value
@@ -180,6 +185,20 @@ def _type_errors_of_objects(reported: ReportedViolation) -> Iterator[str]:
                 yield _TYPE_ERRORS[site.kind]
         elif not violation.is_wrong_shape:
             yield _TYPE_ERRORS[site.kind]  # `MapSplat.explain` has traced the failure back to a bare splat.
+
+
+def _seemed_to_read_key(splat: Splat) -> bool:
+    """Returns whether the step after the star counted as a key of the map up to 0.7, which made the map one object.
+
+    That was so for a name that the members lack, as in `map_of_lists[*].id`, and for a position in a written object.
+    """
+    source = splat.source_value
+    steps = splat.site.each_steps or splat.site.rest
+    if not steps or not source.is_map or source.is_instance_map:
+        return False
+    if name := step_name(steps[0]):
+        return source.each.member(name) is None
+    return source.names is not None
 
 
 def _codes_of_use(context: NodeContext) -> Iterator[str]:

@@ -120,7 +120,6 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^ warning map-splat: `var.pools` is a map, not a list
 #> manual: Use `values(var.pools)[*].disk`
 #> manual: Use `[for o in var.pools : o.disk]`
-#> update: Use `{ for k, o in var.pools : k => o.disk }` (keeps the keys)
   a     = local.disks[*].sise
 }
 

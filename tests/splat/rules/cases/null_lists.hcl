@@ -94,3 +94,6 @@ locals { a = [for group in var.groups : try(group.options, null)[*]] }
 
 variable "groups" { type = map(object({ options = optional(list(string)) })) }
 locals { a = [for group in var.groups : try(group.options[*], [])] }
+
+### A loop's source tests for null
+locals { a = [for name in (var.null_list == null ? [] : var.names) : var.null_list[*].name] }
