@@ -18,10 +18,10 @@ variable "site" {
 
 @pytest.fixture
 def menu(tmp_path):
-    """Returns a function that lists the titles at the `$0` in the values of some outputs."""
+    """Returns a function that lists the titles at the `$0` in the values of some locals."""
 
     def titles(*values):
-        text = HOSTS + "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+        text = HOSTS + "".join(f"locals {{ o{number} = {value} }}\n" for number, value in enumerate(values))
         file = Editor(tmp_path).open("main.tf", text.replace("$0", ""))
         return [action["title"] for action in file.actions(text.index("$0"))]
 

@@ -18,7 +18,7 @@ variable "site" {
   type    = object({ index = string })
   default = null
 }
-output "result" {
+locals {
   value = """
 END = "\n}\n"
 
@@ -74,6 +74,23 @@ async def test_a_single_value_or_null(write):
     }
 
 
+async def test_a_null_check_that_a_loop_iterates_over(write):
+    loop = write("[for site in (var.site == null ? [] : [var.site]) : upper(site.index)]")
+    loop.cursor = loop.at("== null")
+    assert await loop.diagnostics() == []
+    assert await loop.hover() == ["A list with the value in it, or an empty list if it's null", "var.site[*]"]
+    assert await loop.conversions() == {"Convert to a splat": "[for site in (var.site[*]) : upper(site.index)]"}
+
+
+async def test_the_values_of_a_map(write):
+    splat = write("values(var.users)[*].id")
+    assert await splat.diagnostics() == []
+    assert await splat.hover() == [
+        "The values of the map, in the order of its keys. The code below is the whole splat as a `for`",
+        "[for o in var.users : o.id]",
+    ]
+
+
 async def test_a_legacy_splat(write):
     splat = write("var.hosts.*.name")
     assert await splat.diagnostics() == ["Legacy splat syntax: use `var.hosts[*].name`"]
@@ -111,7 +128,7 @@ def write(client, tmp_path):
 
 
 class Expression(Document):
-    """The value of the output in `MODULE`, with the cursor at its start."""
+    """The value of the local in `MODULE`, with the cursor at its start."""
 
     def __init__(self, client, folder, code):
         super().__init__(client, folder, MODULE + code + END)

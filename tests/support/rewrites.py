@@ -10,10 +10,11 @@ from tests.support.modules import module_of
 
 
 def menu(text: str, files: dict[str, str]) -> list[Action]:
-    """Returns the Refactor menu at `$0`."""
-    cursor = text.index("$0")
+    """Returns the Refactor menu at `$0`, or for the selection `$0…$0`."""
+    start = text.index("$0")
+    end = max(start, text.rindex("$0") - len("$0"))
     module = module_of({**files, "case.tf": text.replace("$0", "")})
-    return actions("case.tf", module.files["case.tf"], module, (), Span(cursor, cursor), [REWRITE])
+    return actions("case.tf", module.files["case.tf"], module, (), Span(start, end), [REWRITE])
 
 
 def after(text: str, action: Action) -> str:

@@ -131,8 +131,6 @@ one(terraform_data.none[*].id)           # Null: there are no elements
 one(terraform_data.some[*].id)           # The only element, or null. Fails if there are several
 flatten(var.hosts[*].nics)               # One list with the elements of all inner lists
 flatten(var.hosts[*].name)               # The list itself: there are no lists in it
-values(terraform_data.keyed)[*].id       # All instances, in the order of their keys
-values(var.users)[*].mail                # The values of the map, in the order of its keys
 """
 LOOPS = """
 [for host in var.hosts : host.name]
@@ -325,3 +323,9 @@ def test_probably_meant_keeps_the_order_like_the_fix():
 
 def test_code_in_a_message_stays_text():
     assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: the elements have no ``a`![x](y)`b``"
+
+
+def test_values_of_a_block_shows_the_loop_of_its_splat():
+    found = explained("values(terraform_data.keyed)[*].id", 0)
+    assert found.sentence.startswith("All instances, in the order of their keys. ")
+    assert found.equivalent == "[for o in terraform_data.keyed : o.id]"

@@ -7,7 +7,7 @@ import pytest
 from splat_ls.base.span import Span
 from splat_ls.ide.code_actions import REWRITE, actions
 from tests.support.modules import module_of
-from tests.support.rewrites import rewrites
+from tests.support.rewrites import menu, rewrites
 from tests.support.terraform import outputs, write
 
 SWITCH = """
@@ -32,7 +32,7 @@ OUTPUT = 'output "x" {\n  value = %s\n}\n'
 
 
 def titles(marked):
-    text = SWITCH + DECLARATIONS + OUTPUT % marked
+    text = SWITCH + DECLARATIONS + f"locals {{ x = {marked} }}"
     cursor = text.index("$0")
     module = module_of(text.replace("$0", ""))
     offered = actions("main.tf", module.files["main.tf"], module, (), Span(cursor, cursor))
@@ -145,3 +145,46 @@ def test_join_of_a_switch_keeps_its_value(tmp_path, on, value):
 def test_loop_variables_are_named_after_their_source(marked, names):
     converted, _ = rewrites(OUTPUT % marked, {})
     assert re.findall(r"for (\w+) in", converted[0]) == names.split()
+
+
+@pytest.mark.parametrize(
+    ("marked", "converted"),
+    [
+        ("$0[for h in var.x : h.nics[*].ip]$0", "var.x[*].nics[*].ip"),
+        ("[for h in var.x : $0h.nics[*].ip$0]", "[for h in var.x : [for nic in h.nics : nic.ip]]"),
+        ("[for h in var.x : h.$0nics$0[*].ip]", "[for h in var.x : [for nic in h.nics : nic.ip]]"),
+        ("$0[var.x[*].a, var.y[*].b]$0", "[[for o in var.x : o.a], var.y[*].b]"),
+    ],
+)
+def test_a_selection_converts_what_is_selected(marked, converted):
+    assert rewrites(OUTPUT % marked, {})[0][0] == OUTPUT % converted
+
+
+@pytest.mark.parametrize(
+    ("marked", "title"),
+    [
+        ("var.disks.$0*.size[2 * 1]", "Convert to an index"),
+        ("toset(var.disks).$0*.size[2 * 1]", "Convert to a full splat"),
+    ],
+)
+def test_a_multiplication_is_not_called_a_splat(marked, title):
+    assert title in [action.title for action in menu(OUTPUT % marked, {"main.tf": DECLARATIONS})]
+
+
+@pytest.mark.parametrize(
+    ("text", "remark"),
+    [
+        (OUTPUT % "var.disks[$0*].size", "can turn an output into a tuple"),
+        (OUTPUT % "[$0for disk in var.disks : disk.size]", "can turn an output into a list"),
+        (OUTPUT % "var.on[$0*]", "can turn an output into a list"),
+        (OUTPUT % "var.untyped[$0*].size", "if it's a list; can turn an output into a tuple"),
+        (OUTPUT % "{ a = local.a }" + "locals { a = var.disks[$0*].size }", "can turn an output into a tuple"),
+        (OUTPUT % "aws_subnet.two[$0*].id", ""),
+        (OUTPUT % "values(aws_subnet.keyed)[$0*].id", ""),
+        (OUTPUT % "toset(var.disks[$0*].size)", ""),
+        (OUTPUT % "sum(var.disks[$0*].size)", ""),
+    ],
+)
+def test_the_title_says_if_an_output_changes_its_type(text, remark):
+    first, *_ = menu(text, {"main.tf": SWITCH + DECLARATIONS})
+    assert first.title.partition(" (")[2].removesuffix(")") == remark
