@@ -52,3 +52,8 @@ def test_a_hook_needs_the_base_class_that_gets_it_called(rule: Rule) -> None:
         "check_names": NameRule,
     }
     assert [hook for hook, base in bases.items() if hasattr(rule, hook) and not isinstance(rule, base)] == []
+
+
+@each_rule
+def test_only_a_rule_about_splats_links_to_their_page(rule: Rule) -> None:
+    assert rule.url.endswith("/splat") is ("splat" in rule.code)

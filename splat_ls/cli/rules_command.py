@@ -8,7 +8,6 @@ from inspect import cleandoc
 
 import click
 
-from splat_ls.cli.report import HELP_URL
 from splat_ls.rules import RULES
 
 
@@ -35,7 +34,7 @@ def _json() -> Iterator[str]:
             "code": rule.code,
             "severity": rule.severity.value,
             "summary": rule.summary,
-            "url": HELP_URL,
+            "url": rule.url,
             "page": cleandoc(rule.__doc__ or ""),
         }
         for rule in RULES

@@ -176,3 +176,14 @@ def test_a_new_spelling_of_wrong_code_is_not_recommended(splat_ls, output_format
     out = splat_ls(f"check --format {output_format}").out
     assert "Legacy splat syntax" in out
     assert "[*].zone" not in out
+
+
+def test_a_finding_links_to_the_page_on_its_subject(splat_ls):
+    splat_ls.write({"main.tf": 'resource "a_b" "c" {\n  for_each = ["a"]\n  input = [].*.id\n}\n'})
+    urls = {finding["code"]: finding["url"] for finding in json.loads(splat_ls("check --format json").out)}
+    assert urls == {
+        "for-each-list": "https://developer.hashicorp.com/terraform/language/meta-arguments/for_each",
+        "legacy-splat": "https://developer.hashicorp.com/terraform/language/expressions/splat",
+    }
+    rules = json.loads(splat_ls("check --format sarif").out)["runs"][0]["tool"]["driver"]["rules"]
+    assert {rule["id"]: rule["helpUri"] for rule in rules}.items() >= urls.items()

@@ -17,8 +17,8 @@ from urllib.parse import quote
 
 from splat_ls import __version__
 from splat_ls.cli.problem import Problem, Problems
-from splat_ls.cli.report import HELP_URL, Region, Report, fingerprints, repository
-from splat_ls.lint.rule import Rule
+from splat_ls.cli.report import Region, Report, fingerprints, repository
+from splat_ls.lint.rule import LANGUAGE_MANUAL, Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
 from splat_ls.workspace.patterns import relative_path
@@ -31,7 +31,7 @@ def sarif(reports: Sequence[Report], problems: Problems) -> Iterator[str]:
     driver = {
         "name": "splat-ls",
         "version": __version__,
-        "informationUri": HELP_URL,
+        "informationUri": f"{LANGUAGE_MANUAL}/expressions/splat",
         "rules": [_rule(rule) for rule in RULES],
     }
     folder = repository()
@@ -62,7 +62,7 @@ def _rule(rule: Rule) -> dict[str, Any]:
         "shortDescription": {"text": rule.summary},
         "fullDescription": {"text": " ".join(page.partition("\n\n")[0].split())},
         "help": {"text": page, "markdown": page},
-        "helpUri": HELP_URL,
+        "helpUri": rule.url,
         "defaultConfiguration": {"level": _LEVELS.get(rule.severity, "note")},
     }
 

@@ -28,6 +28,7 @@ class InvalidSyntax(SyntaxRule):
     code = "syntax-error"
     severity = Severity.ERROR
     summary = "Code that doesn't parse"
+    manual_page = "syntax/configuration"
     examples = """
 variable "hosts" {
   type = list(object({ id = string }))

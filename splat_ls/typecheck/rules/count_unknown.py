@@ -33,6 +33,7 @@ class CountUnknown(ExpressionRule):
     code = "count-unknown"
     severity = Severity.WARNING
     summary = "`count` that's only known after apply"
+    manual_page = "meta-arguments/count"
     examples = """
 variable "on" {
   type    = bool

@@ -29,6 +29,7 @@ class DuplicateName(NameRule):
     code = "duplicate-name"
     severity = Severity.WARNING
     summary = "Name that's declared twice"
+    manual_page = "files"
     examples = """
 resource "aws_subnet" "private" {}
 resource "aws_subnet" "private" {}  # duplicate-name

@@ -38,6 +38,7 @@ class ForEachList(ExpressionRule):
     severity = Severity.ERROR
     topics = (Topic.INSTANCES,)
     summary = "`for_each` with a list, or with a set whose elements aren't strings"
+    manual_page = "meta-arguments/for_each"
     examples = """
 variable "names" {
   type = list(string)

@@ -29,6 +29,7 @@ class ForEachUnknown(ExpressionRule):
     code = "for-each-unknown"
     severity = Severity.WARNING
     summary = "`for_each` keys that are only known after apply"
+    manual_page = "meta-arguments/for_each"
     examples = """
 variable "people" {
   type = list(object({ id = string }))

@@ -29,6 +29,7 @@ class ListComparison(ExpressionRule):
     code = "list-comparison"
     severity = Severity.WARNING
     summary = "Comparison of a list with `[…]`, which are never equal"
+    manual_page = "expressions/operators"
     examples = """
 variable "disks" {
   type = list(object({ name = string }))
