@@ -9,9 +9,10 @@ from click.testing import CliRunner
 from splat_ls.cli.app import cli
 
 ROOT = Path(__file__).parents[2]
-FORMS = re.findall(r"(?m)^\| `(.+?)` \| `(\[for .+?)` \|", (ROOT / "README.md").read_text("utf-8"))
+FORMS = re.findall(r"(?m)^\| `(.+?)` \| `(.+?)` \|", (ROOT / "README.md").read_text("utf-8"))
 MODULE = """
 variable "hosts" { type = list(object({ name = string, ips = list(string) })) }
+variable "site" { type = object({ index = string }) }
 variable "users" { type = map(object({ id = string })) }
 """
 
