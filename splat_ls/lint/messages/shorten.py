@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from itertools import takewhile
 from typing import Final
 
 from splat_ls.base.span import Span, TextEdit, apply_edits
-from splat_ls.hcl.syntax.nodes import AttributeStep, Expression, ObjectItem, Traversal, walk
+from splat_ls.hcl.syntax.nodes import AttributeStep, Expression, IndexStep, Node, ObjectItem, Traversal, walk
 from splat_ls.hcl.syntax.parser import parse_expression
 
 _MIN_PART: Final = 8
 """A shorter part, such as `o.name`, says more than its `…` would save."""
 
-_MIN_NEW_CODE: Final = 60
+_MIN_NEW_CODE: Final = 80
 """This much new code is shown even if a message has less room, because the reader can't see that code elsewhere."""
 
 
@@ -27,9 +26,10 @@ def shortened(new: str, old: str, width: int) -> str:
     excess = len(new) - width
     if excess <= 0:
         return new
-    unchanged = {code for code, _ in _parts(old) if len(code) >= _MIN_PART and code != new}
+    unchanged = {code for code in _written_parts(old) if len(code) >= _MIN_PART and code != new}
     cuts: list[TextEdit] = []
-    for code, span in sorted(_parts(new), key=lambda part: len(part[0]), reverse=True):
+    for span in sorted(_cuttable_parts(new), key=lambda span: span.end - span.start, reverse=True):
+        code = new[span.start : span.end]
         if excess > 0 and code in unchanged and not any(cut.span.contains(span) for cut in cuts):
             # Keep the brackets of an expanded list, because `merge([…]...)` is easier to read than `merge(…...)`.
             mark = "[…]" if code.startswith("[") and new.startswith("...", span.end) else "…"
@@ -45,14 +45,29 @@ def truncated(code: str, width: int) -> str:
     return f"{start[0]}…" if start and len(code) > width else code
 
 
-def _parts(code: str) -> Iterator[tuple[str, Span]]:
-    """Yields the expressions and object items in `code`, and the starts of its references: `var.a` in `var.a[0].b`."""
-    root = parse_expression(code)
-    if root is None:
-        return
-    for node in walk(root):
-        ends = [node.end] if isinstance(node, Expression | ObjectItem) else []
+def _cuttable_parts(new: str) -> Iterator[Span]:
+    """Yields the expressions and object items in `new`, and the starts of its references: `var.a` in `var.a[0].b`."""
+    nodes = _nodes(new)
+    keys = {node.key.start for node in nodes if isinstance(node, IndexStep)}
+    for node in nodes:
+        if node.start in keys:
+            continue  # `…[each.key].id` shows which key has moved, and `…[…].id` doesn't.
+        if isinstance(node, Expression | ObjectItem):
+            yield Span(node.start, node.end)
         if isinstance(node, Traversal):
-            ends += [step.end for step in takewhile(lambda step: isinstance(step, AttributeStep), node.steps)]
-        for end in ends:
-            yield code[node.start : end], Span(node.start, end)
+            # Cut before a bracket if there's one, because `…[*].id` says more than `….id`.
+            brackets = [step for step in node.steps if not isinstance(step, AttributeStep)]
+            yield from (Span(node.start, step.start) for step in brackets or node.steps)
+
+
+def _written_parts(old: str) -> Iterator[str]:
+    """Yields the code of each node in `old`, and each start of its references."""
+    for node in _nodes(old):
+        yield old[node.start : node.end]
+        if isinstance(node, Traversal):
+            yield from (old[node.start : step.start] for step in node.steps)
+
+
+def _nodes(code: str) -> list[Node]:
+    root = parse_expression(code)
+    return list(walk(root)) if root else []
