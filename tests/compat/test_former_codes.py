@@ -118,3 +118,9 @@ def test_a_wrong_shape_in_a_default_stays_an_error(splat_ls):
     assert splat_ls("check --fail-level error main.tf").status == 0
     splat_ls.write({".splat-ls.toml": '[rules]\nfails-by-default = "error"\n'})
     assert splat_ls("check --fail-level error main.tf").status == 1
+
+
+def test_a_comment_for_the_use_of_a_map_splat_still_hides_it(splat_ls):
+    text = 'variable "teams" { type = map(list(object({ name = string }))) }\nlocals { a = var.teams[*].name == "a" }'
+    assert "map-splat" in splat_ls("check -", stdin=text).out
+    assert splat_ls("check -", stdin=f"{text} # splat-ls: ignore[type-mismatch]").status == 0

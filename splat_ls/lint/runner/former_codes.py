@@ -109,6 +109,9 @@ def _overlapping_codes(violation: Violation) -> Iterator[str]:
     sites = [FailureSite(attribute, failure) for failure in violation.explains]
     if isinstance(violation.subject, FailureSite):
         sites = [violation.subject]
+    if violation.is_wrong_shape and any(map(_seemed_to_read_key, splats(violation.context))):
+        # The code that uses such a splat used to get the finding: `contains(map_of_lists[*].name, "a")`.
+        yield from _TYPE_ERRORS.values()
     for site in sites:
         if (in_plan := site.recurs_in(attribute.in_plan)) and in_plan.is_certain:
             yield "fails-by-default"
@@ -197,7 +200,7 @@ def _seemed_to_read_key(splat: Splat) -> bool:
     if not steps or not source.is_map or source.is_instance_map:
         return False
     if name := step_name(steps[0]):
-        return source.each.member(name) is None
+        return any(member.is_null or member.member(name) is None for member in source.members or (source.each,))
     return source.names is not None
 
 
