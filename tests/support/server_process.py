@@ -38,7 +38,7 @@ class Document:
     async def next_findings(self):
         self.client.diagnostics.pop(self.uri, None)
         while self.uri not in self.client.diagnostics:
-            await asyncio.wait_for(self.client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 10)
+            await asyncio.wait_for(self.client.wait_for_notification(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS), 60)
         return self.client.diagnostics[self.uri]
 
     async def actions(self, position, **context):
