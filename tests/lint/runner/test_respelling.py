@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
+from functools import cache
 
 import pytest
 
@@ -64,13 +65,15 @@ def respelled(text, way, rng):
     return f"{apply_edits(text, edits)}locals {{\n{''.join(new)}}}\n"
 
 
+@cache
+def counted(rule, text):
+    files = {**files_of(rule.examples), "main.tf": text}
+    return Counter((finding.code, finding.severity) for _, finding in findings_of(files, rule))
+
+
 @pytest.mark.parametrize("way", [parentheses, comments, aliases, hoisted])
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 def test_findings_survive(rule, way):
     files = files_of(rule.examples)
     text = respelled(files["main.tf"], way, random.Random(SEED))
-    before, after = (
-        Counter((finding.code, finding.severity) for _, finding in findings_of(version, rule))
-        for version in (files, {**files, "main.tf": text})
-    )
-    assert after == before, text
+    assert counted(rule, text) == counted(rule, files["main.tf"]), text
