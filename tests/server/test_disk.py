@@ -125,3 +125,32 @@ def test_a_keystroke_does_not_read_the_disk(tmp_path, monkeypatch):
     assert accessed == []
     file.save()
     assert accessed
+
+
+HOSTS = 'variable "hosts" { type = map(object({ ip = string })) }\nlocals { old = values(var.hosts).*.ip }\n'
+IPS = "terraform {}\nlocals { ips = var.hosts[*].ip }\n"
+
+
+def test_a_renamed_open_file_only_counts_once_it_is_edited(tmp_path):
+    write(tmp_path, {"main.tf": IPS, "inputs.tf": HOSTS})
+    editor = Editor(tmp_path)
+    file = editor.open("inputs.tf", HOSTS)
+    (tmp_path / "inputs.tf").rename(tmp_path / "variables.tf")
+    editor.file_changed("inputs.tf", "variables.tf")
+    assert (file.codes, editor.codes("variables.tf"), editor.codes("main.tf")) == ([], ["legacy-splat"], ["map-splat"])
+    assert file.ask("hover", HOSTS.index("*"))
+    file.edit((0, 0, "\n"))
+    assert "duplicate-name" in editor.codes("variables.tf")
+
+
+@pytest.mark.parametrize("name", ["terraform.tfvars", "prod.tfvars"])
+def test_a_deleted_open_file_counts_again_when_it_is_back(tmp_path, name):
+    write(tmp_path, {name: "on = false\n"})
+    editor = Editor(tmp_path, settings={"var-files": ["prod.tfvars"]})
+    file = editor.open("main.tf", SWITCH)
+    editor.open(name, "on = false\n", "terraform-vars")
+    (tmp_path / name).unlink()
+    editor.file_changed(name)
+    assert file.codes == ["fails-when-off"]
+    change_on_disk(editor, {name: "on = false\n"})
+    assert file.codes == ["fails-by-default"]
