@@ -1,4 +1,4 @@
-"""Code actions in a file that two modules link. `terraform_data.x` only has `count` in the first."""
+"""Linked folders, and actions in a file that two modules link. `terraform_data.x` only has `count` in the first."""
 
 from __future__ import annotations
 
@@ -47,3 +47,26 @@ def test_repairs_for_one_module_are_left_to_the_author(tmp_path):
     assert not any(action.get("isPreferred") for action in repairs)
     (update_all,) = editor.open("a/main.tf", COUNTED).actions(0)
     assert "linked file" in update_all["disabled"]["reason"]
+
+
+NET = 'output "subnets" { value = { a = { id = 1 } } }\n'
+APP = 'module "net" { source = "../net" }\nlocals { ids = module.net.subnets[*].id }\n'
+
+
+@pytest.mark.parametrize(("name", "text"), [("app/main.tf", APP), ("lib/net/main.tf", NET)], ids=["caller", "child"])
+def test_a_source_starts_at_the_target_of_a_linked_folder(tmp_path, name, text):
+    write(tmp_path, {"lib/app/main.tf": APP, "lib/net/main.tf": NET, "net/main.tf": ""})
+    (tmp_path / "app").symlink_to(tmp_path / "lib/app")
+    editor = Editor(tmp_path, folders={"app": None})
+    editor.open(name, text)
+    assert editor.codes("app/main.tf") == ["map-splat"]
+
+
+def test_a_caller_that_is_open_under_another_path_is_listed_once(tmp_path):
+    write(tmp_path, {"real/app/main.tf": APP, "real/net/main.tf": NET})
+    (tmp_path / "link").symlink_to(tmp_path / "real")
+    editor = Editor(tmp_path, folders={"link": None})
+    editor.open("link/net/main.tf", NET)
+    assert editor.codes("link/app/main.tf") == ["map-splat"]
+    assert editor.open("real/app/main.tf", APP).codes == ["map-splat"]
+    assert editor.codes("link/app/main.tf") == []
