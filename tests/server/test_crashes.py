@@ -56,6 +56,13 @@ async def test_the_rest_of_the_workspace_is_fixed(tmp_path):
     assert editor.messages == [f"splat-ls: {tmp_path / 'a/main.tf'}:3: {REASON}"]
 
 
+async def test_a_splat_after_the_crash_is_fixed(tmp_path):
+    write(tmp_path, {"main.tf": "locals {\n  bad = var.crash\n  old = var.m.*.a\n}\n"})
+    editor = Editor(tmp_path)
+    await editor.run("splat-ls.fixAllInWorkspace")
+    assert editor.edits
+
+
 def test_a_crash_outside_of_the_checker_leaves_no_stale_findings(tmp_path):
     editor = Editor(tmp_path)
     good = "locals { old = var.m.*.a }\n"
