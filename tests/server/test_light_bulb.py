@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
+from threading import Event
+
 import pytest
+from lsprotocol.types import LSPErrorCodes
 
 from splat_ls.rules import RULES
 from tests.server.test_cache import Recorder
@@ -51,3 +55,49 @@ async def test_only_the_references_to_a_block_are_checked_in_other_files(tmp_pat
     file = Editor(tmp_path, text_document=RESOLVING).open("main.tf", BLOCK + IDS)
     assert TITLE in titles(file, cursor)
     assert "a = var.a[*].id" not in recorder.checked
+
+
+@pytest.fixture
+def request_actions(tmp_path, monkeypatch):
+    """Requests actions while another message waits. Returns the editor, the file and the request's ID."""
+    message_waits = Event()
+    monkeypatch.setattr("splat_ls.server.server.SplatServer.message_waits", message_waits)
+    monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
+
+    async def request(**context):
+        editor = Editor(tmp_path)
+        file = editor.open("main.tf", LOCALS)
+        cursor = LOCALS.index(".*")
+        params = {"textDocument": {"uri": file.uri}, "range": file.range(cursor, cursor)}
+        message_waits.set()
+        number = editor.request("textDocument/codeAction", {**params, "context": {"diagnostics": [], **context}})
+        await asyncio.sleep(0)
+        message_waits.clear()
+        return editor, file, number
+
+    return request
+
+
+async def test_a_light_bulb_gives_way_to_a_hover(request_actions, recorder):
+    editor, file, number = await request_actions(triggerKind=AUTOMATIC)
+    assert file.ask("hover", LOCALS.index("*"))
+    assert "c = var.c.*.id" not in recorder.checked
+    answer = await editor.answer(number)
+    assert "Replace all 2 legacy splats in this file" in [action["title"] for action in answer["result"]]
+
+
+@pytest.mark.parametrize(
+    ("context", "has_actions"),
+    [({"triggerKind": AUTOMATIC}, False), ({"triggerKind": AUTOMATIC, "only": ["source.fixAll"]}, True), ({}, True)],
+)
+async def test_an_edit_only_overtakes_a_light_bulb(request_actions, context, has_actions):
+    editor, file, number = await request_actions(**context)
+    file.replace("var.b", "var.x")
+    assert bool((await editor.answer(number))["result"]) == has_actions
+
+
+async def test_a_light_bulb_can_be_cancelled(request_actions):
+    editor, file, number = await request_actions(triggerKind=AUTOMATIC)
+    editor.tell("$/cancelRequest", {"id": number})
+    assert (await editor.answer(number))["error"]["code"] == LSPErrorCodes.RequestCancelled
+    await editor.until(lambda: file.codes)
