@@ -6,8 +6,9 @@ import re
 from typing import Final
 
 from splat_ls.base.span import RelOffset
+from splat_ls.hcl.syntax.lexer import BLOCK_COMMENT
 
-_GAP: Final = r"(?:\s|(?:#|//)[^\n]*(?![^\n])|/\*(?:[^*]|\*(?!/))*\*/)"
+_GAP: Final = rf"(?:\s|(?:#|//)[^\n]*(?![^\n])|{BLOCK_COMMENT})"
 _STRING: Final = r'"[^"{\\]*"'
 _LIST: Final = rf"\[(?:{_GAP}|[,\d]|{_STRING})*\]"
 _HEREDOC: Final = r"<<[^{]*"

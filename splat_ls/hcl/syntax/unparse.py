@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Final
 
-from splat_ls.hcl.syntax.lexer import Token, lex
+from splat_ls.hcl.syntax.lexer import BLOCK_COMMENT, Token, lex
 from splat_ls.hcl.syntax.nodes import (
     Binary,
     Conditional,
@@ -28,7 +28,7 @@ from splat_ls.hcl.syntax.nodes import (
     legacy_end,
 )
 
-_TRIVIA: Final = re.compile(r"(?P<COMMENT>/\*.*?\*/|(?:\#|//)[^\r\n]*)|(?P<LINE_BREAK>\r?\n)", re.DOTALL)
+_TRIVIA: Final = re.compile(rf"(?P<COMMENT>{BLOCK_COMMENT}|(?:\#|//)[^\r\n]*)|(?P<LINE_BREAK>\r?\n)")
 
 
 def bracketed_step(traversal: Traversal, text: str, index: int) -> str:

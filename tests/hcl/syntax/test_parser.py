@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from splat_ls.hcl.syntax.items import Attribute
-from splat_ls.hcl.syntax.nodes import walk
+from splat_ls.hcl.syntax.nodes import Binary, walk
 from splat_ls.hcl.syntax.parser import MAX_DEPTH, parse_expression, parse_template
 from splat_ls.hcl.syntax.tree import Tree
 
@@ -66,3 +66,12 @@ def test_templates_of_json_files() -> None:
     template = parse_template('a "quoted" ${join(",", x.*.id)}')
     assert template
     assert len(template.parts) == 2
+
+
+def test_a_comment_before_a_later_for_does_not_make_an_object_a_loop() -> None:
+    assert parse_expression("{\n  /* a */\n  a = 1\n  b = [\n    /* b */\n    for o in x : o\n  ]\n}")
+
+
+def test_code_between_two_comments_is_not_part_of_a_splat() -> None:
+    expression = parse_expression("x. /* a */ size /* b */ * 2")
+    assert isinstance(expression, Binary)
