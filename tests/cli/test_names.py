@@ -273,3 +273,11 @@ def test_files_are_only_compared_for_duplicates_in_a_whole_folder(splat_ls):
     (note,) = finding["related"]
     assert note["filename"].endswith("main.tf")
     assert note["location"]["row"] == 2
+
+
+def test_the_type_of_a_data_source_is_not_taken_for_a_variable(splat_ls):
+    declarations = 'terraform {}\nvariable "aws_region" {}\n'
+    splat_ls.write({"main.tf": declarations + "locals { a = data.aws_region.current.name }\n"})
+    ran = splat_ls("check")
+    assert "unknown-name" in ran.out
+    assert "var.aws_region" not in ran.out
