@@ -29,7 +29,7 @@ _MAX_HOLES: Final = 5
 _LINE: Final = re.compile(
     rf"""(?:[ \t]*(?:(?:\#|//)[^\r\n]*)?\r?\n)*
     (?P<margin>[ \t]*)
-    (?P<code>(?:<<-?(?P<word>{NAME})\r?\n(?:.*\n)*?(?:[ \t]*(?P=word)(?=\s)|.*\Z)|[^\r\n])*)""",
+    (?P<code>(?:<<-?(?P<word>{NAME})\r?\n(?:.*\n)*?(?:[ \t]*(?P=word)(?=\s)|.*\Z)|[^\r\n<]+|<)*)""",
     re.VERBOSE,
 )
 _CONTINUATION: Final = re.compile(r"[\])}?:&|]|if\b(?!\s*=)")

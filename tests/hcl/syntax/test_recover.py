@@ -1,5 +1,7 @@
 """A broken line only costs its own entry."""
 
+import tracemalloc
+
 import pytest
 
 from splat_ls.hcl.syntax.tree import Tree
@@ -71,3 +73,14 @@ def test_nothing_is_recovered(value):
 def test_an_unindented_value_does_not_swallow_the_next_argument(value):
     (section,) = Tree.of(f"locals {{\nv = {value}\n  w = 2\n}}\n").sections
     assert [placed.attribute.name for placed in section.attributes()] == ["v", "w"]
+
+
+def test_a_long_broken_line_takes_little_memory():
+    attribute, _ = attributes_of('[\n  "' + "a" * 200_000 + '" b,\n  1,\n]')
+    assert attribute.value is None
+    tracemalloc.start()
+    recovered = attribute.recovered
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert recovered
+    assert peak < 10 * len(attribute.text)
