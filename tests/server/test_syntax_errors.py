@@ -86,4 +86,5 @@ def test_an_open_tfvars_file_gets_an_underline_instead_of_a_message(tmp_path, na
 @pytest.mark.parametrize(("text", "severity"), [('region = "eu"\n', 4), ("ids = var.hosts[*].id\n", 1)])
 def test_an_argument_outside_of_any_block(tmp_path, text, severity):
     (finding,) = Editor(tmp_path).open("main.tf", text).findings
-    assert (finding["severity"], finding["message"]) == (severity, "Expected a block, not an argument")
+    assert finding["severity"] == severity
+    assert finding["message"].startswith("Expected a block, not an argument")

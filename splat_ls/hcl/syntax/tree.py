@@ -108,7 +108,7 @@ class Tree:
         if not self.sections:
             return None
         for number in range(self.section_at(max(offset - 1, 0)), self.section_at(offset) + 1):
-            for placed in self.sections[number].attributes():
+            for placed in self.sections[number].attributes_in_editor():
                 span = placed.text_span.shifted(self.starts[number])
                 if span.start <= offset <= span.end:
                     return number, placed
