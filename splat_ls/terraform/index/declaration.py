@@ -108,6 +108,8 @@ class Declaration(Record, eq=False, dict=True):
         if "count" in self.arguments and "for_each" in self.arguments:
             # `terraform validate` rejects a block with both arguments, and we can't tell which the author will keep.
             return Repetition.UNKNOWN
+        if self.is_broken and nested_blocks(self.block, "content"):
+            return Repetition.UNKNOWN  # The `for_each` may belong to an unindented `dynamic` block without a header.
         for repetition in (Repetition.COUNT, Repetition.FOR_EACH, Repetition.ENABLED):
             if repetition.value in self.arguments:
                 return repetition

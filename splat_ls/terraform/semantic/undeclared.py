@@ -93,6 +93,8 @@ def undeclared_references(placed: PlacedAttribute, module: Module) -> Iterator[U
         root = reference.root.name
         if reference.address in module.addresses or root in BUILT_IN_ROOTS or root in iterator_names(placed):
             continue
+        if root not in PREFIXES and "" in iterator_names(placed):
+            continue  # A `dynamic` block with a broken header has no label, so `root` may be its iterator.
         # A data source that's nested in the enclosing `check` block is declared, too.
         if reference.address in map(block_address, nested_blocks(placed.blocks[0], "data")):
             continue
