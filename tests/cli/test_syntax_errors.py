@@ -72,8 +72,8 @@ def test_an_error_with_status_2_is_named_once(splat_ls, files, options):
 def test_an_error_beside_a_splat_is_a_finding_too(splat_ls, output_format):
     ran = splat_ls(f"check --format {output_format} -", "locals {\n  a = concat(var.a[*].id, var.)\n}\n")
     assert ran.status == 2
-    assert ran.out.count("expected a name") == ran.out.count("expected a name. Splats") + 1
-    assert "Splats in this code aren't checked" in ran.err
+    assert ran.out.count("expected a name") == ran.out.count("expected a name. This code") + 1
+    assert "This code can't be checked in full" in ran.err
 
 
 def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):

@@ -9,7 +9,7 @@ import pytest
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
 from tests.hcl.syntax.test_tree import sections
-from tests.support.editor import Editor
+from tests.support.editor import LITERALS, Editor
 from tests.support.findings import check, codes
 
 DECLARATIONS = """terraform {}
@@ -39,6 +39,7 @@ def hover(file, word):
         "[\n  var.,\n  @,\n]",
         "concat(\n  var.,\n  @,\n)",
         "[\n  for h in @ :\n  h.\n]",
+        "concat(var.hosts[*], @, var.)",
     ],
 )
 @pytest.mark.parametrize(
@@ -92,6 +93,70 @@ def test_a_splat_keeps_its_hover_and_conversion(tmp_path):
     assert "[for o in var.hosts : o.id]" in hover(file, "*")
     converted = file.after(file.actions(file.text.index("*"))[0])
     assert converted == file.text.replace("var.hosts[*].id", "[for host in var.hosts : host.id]")
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["@ +", "var.on ? @", "length(@) > 0 ?", '"a${element(@, count.)}"', "{ for o in @ : o }", '"%{ for o in @ }a'],
+)
+def test_a_splat_before_the_error_in_one_line_keeps_its_features(tmp_path, line):
+    file = Editor(tmp_path).open("main.tf", module(line.replace("@", "var.hosts.*.id"), "local.v0.a[3]"))
+    assert sorted(file.codes) == ["legacy-splat", "syntax-error"]
+    assert "[for " in hover(file, "*")
+    results = [file.after(action) for action in file.actions(file.text.index("*"))]
+    assert results[0] == file.text.replace(".*", "[*]")
+    assert "[for host in var.hosts : host.id]" in results[-1]
+
+
+@pytest.mark.parametrize("below", ["", "\n  # A comment\n  count = 1\n", "\n  lifecycle {\n  }\n"])
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_an_unclosed_call_keeps_its_splat_whatever_is_below(below, newline):
+    text = DECLARATIONS + f'resource "terraform_data" "a" {{\n  input = join(",", var.by_name[*].id\n{below}}}\n'
+    assert sorted(codes(text.replace("\n", newline))) == ["map-splat", "syntax-error"]
+
+
+@pytest.mark.parametrize("before", ["[", "[" + "1, " * 60])
+def test_a_fix_can_remove_the_only_splat_of_an_unfinished_line(before):
+    finding, _ = check(module(before + "var.hosts[*].id[0], var."))
+    assert finding.replacement == "var.hosts[0].id"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "concat(var.hosts[*].id, var.hosts[*].zone)",
+        "[for h in var.hosts : var.ports[*].number if var.ports != null]",
+        "[for id in var.hosts[*].id : terraform_data.nat[0].id if var.on]",
+        '"a${var.hosts[*].id == null ? 1 : element(var.hosts[*].id, 0)}"',
+    ],
+)
+def test_the_beginning_of_a_working_line_only_has_a_syntax_error(line):
+    for length in range(line.index("*"), len(line)):
+        assert codes(PORTS + module(line[:length])) == ["syntax-error"], line[:length]
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        "var.hosts[*].id + HOLE.",
+        "var.hosts.*.id[HOLE",
+        "element(var.hosts[*].id, HOLE",
+        "element(concat(var.hosts[*].id, [HOLE",
+        "[for h in concat(var.hosts[*], HOLE",
+        "[for h in var.hosts[*] : h[HOLE",
+        "flatten(var.hosts[*][HOLE",
+        "var.hosts[*].id + [\n  HOLE.,\n]",
+        "var.hosts[*][max(\n  HOLE.,\n)]",
+        "[for h in concat(\n  HOLE.,\n  var.hosts,\n) : h.id]",
+        "element(concat(var.hosts[*].id, [\n  HOLE.,\n]), 0)",
+    ],
+)
+def test_nothing_quotes_a_hole_or_objects_to_one(tmp_path, value):
+    editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "disabledSupport": True}})
+    file = editor.open("main.tf", module(value, "local.v0"))
+    assert file.codes == ["syntax-error"]
+    for offset in range(file.text.index("v0"), len(file.text), 2):
+        assert "HOLE" not in str([file.ask("hover", offset), file.actions(offset, only=["quickfix", "refactor"])])
 
 
 def test_the_body_of_a_loop_with_a_broken_source_keeps_its_splat_findings():

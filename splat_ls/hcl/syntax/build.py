@@ -66,6 +66,9 @@ class Builder:
     def broken(self, parts: Parts) -> nodes.Broken:
         return nodes.Broken(parts[0].start, parts[-1].end)
 
+    def unfinished(self, parts: Parts) -> nodes.Conditional:
+        return nodes.before_hole(parts[0], self.broken(parts[1:]))
+
     def parentheses(self, parts: Parts) -> nodes.Parentheses:
         return nodes.Parentheses(parts[0].start, parts[2].end, parts[1])
 

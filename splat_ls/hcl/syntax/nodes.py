@@ -48,7 +48,7 @@ class Variable(Node):
 
 
 class Broken(Node):
-    """A hole: entries that don't parse, or a loop's source or condition. It only occurs in `Attribute.recovered`."""
+    """A hole: broken entries, a loop's source or condition, or the rest of a line. Only in `Attribute.recovered`."""
 
 
 class Parentheses(Node):
@@ -281,6 +281,11 @@ def has_splat(node: Node) -> bool:
 def holes_in(node: Node) -> list[Span]:
     """Returns the spans of the `Broken` nodes at any depth, in source order."""
     return sorted({Span(inner.start, inner.end) for inner in walk(node) if isinstance(inner, Broken)})
+
+
+def before_hole(node: Expression, hole: Broken) -> Conditional:
+    """Joins a node and the hole after it as `hole ? node : hole`, since the hole may guard it or change its type."""
+    return Conditional(node.start, hole.end, hole, node, hole)
 
 
 def has_hole(entries: Sequence[Expression]) -> bool:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import io
 import pickle
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cache, lru_cache
 from typing import Any, Final, cast
 
@@ -188,12 +188,16 @@ def _feed(parser: Any, token: Token) -> None:
 
 
 def _parse(text: str, start: RelOffset, symbol: str, holes: Mapping[RelOffset, RelOffset] = {}) -> Any:
+    return parse_tokens(lex(text, start, template=symbol == "template", holes=holes), len(text), symbol)
+
+
+def parse_tokens(tokens: Iterable[Token], text_end: RelOffset, symbol: str = "value") -> Any:
     """Returns the parsed node, or the offending token on a syntax error. `symbol` is the grammar's start rule."""
     parser: Any = _parser().parse_interactive(start=symbol)
-    end = token = Token(INVALID, len(text), len(text), "")
+    end = token = Token(INVALID, text_end, text_end, "")
     token_count = 0
     try:
-        for token in lex(text, start, template=symbol == "template", holes=holes):
+        for token in tokens:
             token_count += 1
             _feed(parser, token)
         token = end

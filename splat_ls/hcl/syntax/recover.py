@@ -6,21 +6,24 @@ becomes a *hole*, which the lexer emits as a single token. Lark then parses agai
 Brackets can't say where a half-typed entry ends, so indentation does, and a hole covers whole lines.
 Skipping only the offending tokens would misread the code: `b =` above `a = 1` would become `b = a`.
 
-A loop's `in source :` can be a hole too, and so can its `if condition`. Only these may share a line with intact code.
+A loop's `in source :` can be a hole too, and so can its `if condition`. These may share a line with intact code.
+
+If no entry is to blame, the first line is kept up to the error, provided that part has a splat. The rest is one hole.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
-from itertools import pairwise
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import islice, pairwise
 from typing import Final
 
 from splat_ls.base.span import RelOffset, Span
 from splat_ls.hcl.syntax.identifiers import NAME
-from splat_ls.hcl.syntax.lexer import BROKEN, CLOSING, JOINING, OPENING, TOO_DEEP, Token, lex
-from splat_ls.hcl.syntax.nodes import Expression
-from splat_ls.hcl.syntax.parser import Refused, parse_value
+from splat_ls.hcl.syntax.lexer import BROKEN, CLOSING, JOINING, OPENING, SPLATS, TOO_DEEP, Token, lex
+from splat_ls.hcl.syntax.nodes import Broken, Expression, before_hole
+from splat_ls.hcl.syntax.parser import Refused, parse_tokens, parse_value
+from splat_ls.hcl.syntax.unfinished import finished
 
 _MAX_HOLES: Final = 5
 """A value with more holes isn't recovered, because each hole takes another parse."""
@@ -44,13 +47,22 @@ _LOOP_HEADER: Final = re.compile(
 # Matches the `if` of a loop at the start of a line, or after the brackets that close the loop's body: `} if o.on`.
 _LOOP_CONDITION: Final = re.compile(r"\n[ \t\])}.]*(?P<keyword>if)\b")
 _OBJECT_ITEM: Final = re.compile(r"[^\s=]+[ \t]*=(?![=>])")
+_IN_REFERENCE: Final = frozenset({"IDENT", "NUMBER", "DOT", "NAMESPACE", *SPLATS})
 
 
 def recover(text: str, start: RelOffset, unexpected: Token) -> Expression | None:
-    """Returns the expression with a `Broken` node for each broken entry. None if an error is outside of all entries.
+    """Returns the expression with a `Broken` node for each hole, or None if nothing can be recovered.
 
     `unexpected` is the token at which parsing has failed.
     """
+    if expression := _without_entries(text, start, unexpected):
+        return expression
+    cuts = islice(_cuts(text, start, unexpected), _MAX_HOLES)
+    return next(filter(None, (recover_beginning(text, start, cut) for cut in cuts)), None)
+
+
+def _without_entries(text: str, start: RelOffset, unexpected: Token) -> Expression | None:
+    """Returns the expression with a hole for each broken entry. None if an error is outside of all entries."""
     if "\n" not in text or _closes_early(text):
         return None
     holes: dict[RelOffset, RelOffset] = {}
@@ -73,6 +85,45 @@ def recover(text: str, start: RelOffset, unexpected: Token) -> Expression | None
             return result
         unexpected = result
     return None
+
+
+def recover_beginning(text: str, start: RelOffset, cut: RelOffset) -> Expression | None:
+    """Parses a line up to `cut`. The rest becomes a hole, which also closes all that's still open."""
+    tokens = list(lex(finished(text[:cut], start), start))
+    kept = [token for token in tokens if token.start < cut]
+    closers = [
+        Token("REST" if token.text == "null" else token.type, cut, len(text), token.text)
+        for token in tokens[len(kept) :]
+    ]
+    for hole_type in ("REST", BROKEN):  # Only `BROKEN` can stand for a whole item of an object.
+        result = parse_tokens([*kept, Token(hole_type, cut, len(text), ""), *closers], len(text))
+        if not isinstance(result, Token):
+            return before_hole(result, Broken(cut, len(text)))
+    return None
+
+
+def _cuts(text: str, start: RelOffset, unexpected: Token) -> Iterator[RelOffset]:
+    """Yields the offsets between a line's first splat and its error at which a hole can start, the last one first.
+
+    A reference is never split. One without a splat goes into the hole, because it may be half typed: `var.ho`.
+    """
+    if unexpected.type == TOO_DEEP:
+        return
+    error = max(unexpected.start, unexpected.blamed) if isinstance(unexpected, Refused) else unexpected.start
+    # An unclosed bracket takes the blank lines, comments and blocks below it, so `text` can have more lines.
+    line = text.partition("\n")[0].rstrip()
+    tokens = [token for token in lex(line, start) if token.text and token.start < error]
+    cuts: list[RelOffset] = []
+    is_in_splat = False
+    for token, after in pairwise([*tokens, unexpected]):
+        is_in_reference = token.type in _IN_REFERENCE and token.text != "if"
+        is_in_splat = token.type in SPLATS or (is_in_splat and is_in_reference)
+        lacks_dot = after.type == "IDENT" and after.start == token.end  # `x.*id` is no complete splat.
+        is_continued = lacks_dot or token.type == "DOT" or after.type in ("DOT", "LBRACK", *SPLATS)
+        if (is_in_splat and not is_continued) or (not is_in_reference and token.type != "TEXT"):
+            cuts.append(token.end)
+    first_star = next((token.end for token in tokens if token.type in SPLATS), None)
+    yield from (cut for cut in reversed(cuts) if first_star and cut >= first_star)
 
 
 def _without_source(

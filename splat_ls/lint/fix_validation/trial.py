@@ -104,6 +104,8 @@ def _omit_other_items(context: NodeContext) -> Iterator[TextEdit]:
 
     The item that contains `context` is kept. Dropping the others saves evaluating them again for each fix.
     """
+    if context.placed.attribute.is_unfinished_line:
+        return  # The closing brackets are missing.
     for parent, child in pairwise((*context.parents, context.node)):
         items = children(parent)
         if len(items) <= _MAX_ITEMS:

@@ -13,12 +13,12 @@ class InvalidSyntax(SyntaxRule):
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
     In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
-    An argument that's set twice in one block is a syntax error too.
+    So is a splat before the error in a single line. An argument that's set twice in one block is a syntax error too.
 
     Editors show these errors once you stop typing, also in an open tfvars file. terraform-ls and tofu-ls show them too,
     so next to either, turn this rule off in your editor. The VS Code extension and the Neovim plugin do that for you.
 
-    If a splat can't be checked, `check` also says so on standard error, and always exits with 2.
+    If a broken line has a splat, `check` also names it on standard error, and always exits with 2.
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 

@@ -13,6 +13,11 @@ def attributes_of(value, newline="\n"):
 
 
 HOLES = {
+    "rest of a line": "f(x[*].id,$0 var.)$0",
+    "half-typed name": "f(x[*].id,$0 var.ho$0",
+    "half-typed splat": "f(x[*].id,$0 y[*].$0",
+    "no comma in a line": "[x[*].id$0 y]$0",
+    "item in a line": "{ a = x[*].id,$0 b }$0",
     "no value": "{\n  $0b =$0\n  a = 1\n}",
     "after a comment": '{\n\n  # 😀\n  $0b$0\n\n  a = "é"\n}',
     "unclosed string": '{\n  $0b = "x$0\n  a = 1\n}',
@@ -59,6 +64,7 @@ def test_holes(marked, newline):
     "value",
     [
         pytest.param("[1, x., 2]", id="one line"),
+        pytest.param("[x., y[*].id]", id="splat after the error"),
         pytest.param("[\n  for o\n  o.id\n]", id="loop variable"),
         pytest.param("[\n  for o in x :\n  o.id => o\n]", id="wrong brackets"),
         pytest.param("{\n  a =\n    b = 1\n  }\n  c = 1\n}", id="closes early"),
