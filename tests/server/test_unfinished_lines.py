@@ -8,9 +8,9 @@ import pytest
 
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
-from tests.hcl.syntax.test_tree import sections
 from tests.support.editor import LITERALS, Editor
 from tests.support.findings import check, codes
+from tests.support.trees import sections
 
 DECLARATIONS = """terraform {}
 variable "hosts" { type = list(object({ id = string, zone = string })) }

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gc
 import tracemalloc
-from typing import Any
 from unittest.mock import patch
 
 import pytest
@@ -12,10 +11,10 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from splat_ls.base.span import Span, TextEdit
-from splat_ls.hcl.syntax.items import Block
 from splat_ls.hcl.syntax.nodes import Traversal
 from splat_ls.hcl.syntax.parser import parse_value
 from splat_ls.hcl.syntax.tree import Tree
+from tests.support.trees import sections
 
 MODULE = """\
 # A comment with a "quote
@@ -58,17 +57,6 @@ PIECES = [
     "\n}\n",
     "locals {\n",
 ]
-
-
-def shape(block: Block | None) -> Any:
-    if block is None:
-        return None
-    attributes = [(start, attribute.text, attribute.name) for start, attribute in block.attributes]
-    return block.type, block.labels, block.start, block.body_start, attributes, [*map(shape, block.blocks)]
-
-
-def sections(tree: Tree) -> list[Any]:
-    return [(section.text, shape(section.block)) for section in tree.sections]
 
 
 @example([(154, 0, "/*"), (164, 30, "*/")])
