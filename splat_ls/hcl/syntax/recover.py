@@ -9,6 +9,9 @@ Skipping only the offending tokens would misread the code: `b =` above `a = 1` w
 A loop's `in source :` can be a hole too, and so can its `if condition`. These may share a line with intact code.
 
 If no entry is to blame, the first line is kept up to the error, provided that part has a splat. The rest is one hole.
+
+Entries aren't recovered beside an invalid splat, in a `for` without its `in`, or without their opening bracket.
+A half-typed value that still parses is checked as it stands.
 """
 
 from __future__ import annotations
