@@ -14,7 +14,7 @@ from splat_ls.hcl.syntax.parser import parse_expression
 from tests.support.engine import SEED
 from tests.support.hosts import FILES, inputs
 from tests.support.rewrites import rewrites
-from tests.support.terraform import outputs, write
+from tests.support.terraform import json_values
 
 COUNT = 1200
 SOURCES = [
@@ -66,7 +66,7 @@ def test_rewrites_keep_the_value(tmp_path: Path) -> None:
         is_filled = sizes in ((2, 2), (1,))
         asked = [(old, new) for old, new in pairs if is_filled or old in well_typed]
         expressions = sorted({each for old, new in asked for each in (old, new, _unguarded(old), cores[old])})
-        on, off = (_values(tmp_path, expressions, inputs(*sizes, on=flag)) for flag in (True, False))
+        on, off = (json_values(tmp_path, expressions, FILES | inputs(*sizes, on=flag)) for flag in (True, False))
         well_typed |= {old for old, _ in asked if on[_unguarded(old)] and off[_unguarded(old)]}
         for (old, new), values in product(asked, (on, off)):
             # A conditional ignores an error in its other result, but takes a type from what's left of that.
@@ -76,14 +76,6 @@ def test_rewrites_keep_the_value(tmp_path: Path) -> None:
                     changed[old, new] = f"{old}  ->  {new}  # {sizes}: {values[old]:.60} -> {values[new]!s:.60}"
     assert not changed, "\n".join(sorted(changed.values(), key=len))
     assert len(compared) > COUNT / 4
-
-
-def _values(folder: Path, expressions: list[str], variables: dict[str, str]) -> dict[str, str | None]:
-    """Returns the JSON of each expression's value, None if it fails."""
-    items = "".join(f"try(jsonencode({each}), null),\n" for each in expressions)
-    output = f'output "all" {{\n  sensitive = true\n  value = [\n{items}]\n}}\n'  # Sensitive: no diff is printed.
-    write(folder, {**FILES, **variables, "outputs.tf": output})
-    return dict(zip(expressions, outputs(folder)["all"], strict=True))
 
 
 def _unguarded(expression: str) -> str:

@@ -66,6 +66,14 @@ def outputs(folder: Path) -> dict:
     return {name: output["value"] for name, output in json.loads(done.stdout).items()}
 
 
+def json_values(folder: Path, expressions: list[str], files: dict[str, str]) -> dict[str, str | None]:
+    """Returns the JSON of each expression's value in the module `files`, None if it fails."""
+    items = "".join(f"try(jsonencode({each}), null),\n" for each in expressions)
+    output = f'output "all" {{\n  sensitive = true\n  value = [\n{items}]\n}}\n'  # Sensitive: no diff is printed.
+    write(folder, {**files, "outputs.tf": output})
+    return dict(zip(expressions, outputs(folder)["all"], strict=True))
+
+
 def planned_inputs(folder: Path, var_file: str) -> dict:
     """Plans a module of `terraform_data`, and returns each `input` by its resource's name and a key like `[0]`."""
     plan = ["plan", "-input=false", f"-var-file={var_file}", "-out=plan"]
