@@ -164,3 +164,13 @@ def test_edited_blocks_do_not_keep_old_texts_of_the_file():
     kept, _ = tracemalloc.get_traced_memory()
     tracemalloc.stop()
     assert kept < 10 * len(tree.text)
+
+
+def test_items_of_an_object_in_a_list_are_no_arguments():
+    (section,) = Tree.of("locals {\n  x = [{\n  a = 1\n  b = 2 }]\n}\n").sections
+    assert [placed.attribute.name for placed in section.attributes()] == ["x"]
+
+
+def test_an_attribute_is_found_at_its_end():
+    tree = Tree.of("locals {\n  x = 1\n}\n")
+    assert tree.attribute_at(tree.text.index("1") + 1)
