@@ -1,4 +1,4 @@
-"""The sentence and the equivalent in a hover."""
+"""The sentence and the equivalent in a hover. Splats that work are in tests/splat/test_hover.py."""
 
 from __future__ import annotations
 
@@ -6,107 +6,22 @@ import re
 
 import pytest
 
-from splat_ls.ide.hover.at_cursor import hover
-from splat_ls.ide.hover.hover_text import hover_text
 from tests.support.editor import Editor
-from tests.support.modules import module_of
+from tests.support.hovers import SENTENCES_TF, explained, said, sentences_in
 
-DECLARATIONS = """
-variable "on" { type = bool }
-variable "any" {}
-variable "zones" { type = list(string) }
-variable "names" { type = set(string) }
-variable "members" { type = map(list(string)) }
-variable "grid" { type = list(list(string)) }
-variable "users" { type = map(object({ mail = string })) }
-variable "region" {
-  type    = string
-  default = null
-}
-variable "site" {
-  type    = object({ index = string })
-  default = null
-}
-variable "disks" {
-  type    = list(object({ size = number }))
-  default = null
-}
-variable "hosts" {
-  type = list(object({
-    name  = string
-    gpu   = optional(object({ id = string }))
-    nics  = list(object({ ip = string, ports = list(string) }))
-    mount = map(object({ path = string }))
-  }))
-}
-
-resource "terraform_data" "web" { count = 3 }
-resource "terraform_data" "some" {
-  count = length(var.zones)
-  input = { name = "a" }
-}
-resource "terraform_data" "switch" { count = var.on ? 1 : 0 }
-resource "terraform_data" "none" { count = 0 }
-resource "terraform_data" "keyed" { for_each = { a = 1, b = 2 } }
-resource "terraform_data" "zoned" { for_each = toset(var.zones) }
-resource "terraform_data" "single" {}
-resource "terraform_data" "only" { count = 1 }
-resource "terraform_data" "enabled" {
-  lifecycle { enabled = var.on }
-}
-resource "aws_instance" "web" { count = 2 }
-variable "sizes" { default = [{ gb = 20 }, { gb = 40 }] }
-module "remote" { source = "example/remote/test" }
-
-locals {
-  pair  = [{ id = "a" }, { id = "b" }]
-  holes = [{ id = "a" }, { name = "b" }]
-  ports = { web = { port = 80 }, tls = { port = 443 } }
-  null_ = null
-  first_use = var.disks[*].size
-}
-"""
 SENTENCES = """
-terraform_data.web[*].id                 # The `id` of each of the 3 instances
-terraform_data.some[*].id                # The `id` of each instance
-terraform_data.some[*].input.name        # `input.name` of each instance
 terraform_data.some[*].id[0]             # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
 terraform_data.web[*].input.name         # Fails: `input` is null
-terraform_data.switch[*].id              # A list with the `id` of the instance, or an empty list if there's none
-terraform_data.none[*].id                # An empty list: there are no instances
-terraform_data.single[*].id              # A list with one element: `terraform_data.single` is a single resource
-terraform_data.single.*.id[0]            # The `id` of `terraform_data.single`, which is a single resource
 terraform_data.keyed[*].id               # Fails: `terraform_data.keyed` is a map. Probably meant:
 terraform_data.keyed[*]                  # A list with the whole map in it. Probably meant:
-values(terraform_data.keyed)[*].id       # The `id` of each of the 2 instances
-local.pair[*].id                         # The `id` of each of the 2 elements
-local.pair[*]["id"]                      # The `id` of each of the 2 elements
-local.pair[*]                            # The list itself: without an attribute, `[*]` changes nothing
 local.holes[*].id                        # Fails: an element has no `id`
 local.ports[*].port                      # Fails: `local.ports` is an object. Probably meant:
-local.null_[*].id                        # An empty list: `local.null_` is null
-var.hosts[*].nics[0].ip                  # `nics[0].ip` of each element
-var.hosts[*].nics[*].ip                  # A list of lists: the `ip` of each of `nics`, for each element
-var.hosts[*].nics[*]                     # A list of lists: the `nics` of each element
-var.hosts[*].nics[*].ports[*]            # A list of lists of lists: `nics[*].ports[*]` of each element
-var.hosts[*].gpu[*].id                   # A list of lists: the `id` of `gpu`, if not null, for each element
 var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
-var.hosts[*][*].name                     # A list of lists: the `name` of each element, if not null
-var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
 var.hosts[*].nope                        # Fails: the elements have no `nope`
-var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
-var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
 var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
-var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
 local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`. It means:
 var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
-var.site[*]                              # A list with the value in it, or an empty list if it's null
-var.site[*].index                        # A list with the `index` of `var.site`, or an empty list if that's null
-var.disks[*].size                        # The `size` of each element. Fails when `var.disks` is null
-var.names[*]                             # The elements of the set as a list
-var.grid[*][0]                           # The first element of each inner list
-var.any[*].id                            # The `id` of each element. The code below does the same if `var.any` is a list
 concat(var.users[*], [])                 # A list with the whole map in it, or an empty list if it's null
 
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
@@ -115,10 +30,7 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 [for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae` (the fallback always wins). Probably meant:
 [for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each element of `local.holes`
 
-terraform_data.only[*].id                # A list with the `id` of the only instance
-terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
 aws_instance.web[*].privat_ip            # Fails: the elements have no `privat_ip`. Probably meant:
-aws_instance.web[*].added_next_year      # The `added_next_year` of each of the 2 instances
 var.hosts[*].nics.ip                     # Fails: `nics` is a list, so it has no `ip`. Probably meant:
 try(local.holes[*].id, [])               # An element has no `id`
 false ? var.hosts[*].nmae : []           # The elements have no `nmae`
@@ -229,22 +141,9 @@ One list with the elements of all inner lists
 merge([for host in var.hosts : { for nic in host.nics : nic.ip => host.name }]...)
 One map with an entry for each nic of each host. If a key repeats, the last one wins
 """
-LINES = [re.split(r"\s+# ", line) for line in SENTENCES.splitlines() if line]
 
 
-def explained(expression, at):
-    text = f'{DECLARATIONS}\noutput "x" {{\n  value = {expression}\n}}\n'
-    module = module_of(text)
-    found = hover(module.files["main.tf"], module, text.rindex(expression) + at)
-    return found and found.explanation
-
-
-def said(expression, at):
-    found = explained(expression, at)
-    return found and found.sentence and hover_text(found, is_markdown=True).partition("\n")[0]
-
-
-@pytest.mark.parametrize(("expression", "sentence"), LINES)
+@pytest.mark.parametrize(("expression", "sentence"), sentences_in(SENTENCES))
 def test_sentences(expression: str, sentence: str) -> None:
     is_about_function = sentence.startswith(
         ("The only", "Null", "Fails: `one`", "One list", "The list itself: there", "All ", "The values")
@@ -297,7 +196,7 @@ def test_loop_variables(marked, expected):
 )
 def test_value_by_default(tmp_path, tfvars, value):
     (tmp_path / "terraform.tfvars").write_text(tfvars)
-    file = Editor(tmp_path).open("main.tf", DECLARATIONS + "locals { x = var.sizes[*].gb }")
+    file = Editor(tmp_path).open("main.tf", SENTENCES_TF + "locals { x = var.sizes[*].gb }")
     assert file.ask("hover", file.text.rindex("*"))["contents"]["value"].endswith(f"\n\n{value}")
 
 
