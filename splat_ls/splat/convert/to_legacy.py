@@ -4,15 +4,7 @@ from __future__ import annotations
 
 import re
 
-from splat_ls.hcl.syntax.nodes import (
-    AttributeStep,
-    FullSplatStep,
-    IndexStep,
-    LegacyIndexStep,
-    LegacySplatStep,
-    Number,
-    Traversal,
-)
+from splat_ls.hcl.syntax.nodes import AttributeStep, FullSplatStep, IndexStep, LegacyIndexStep, Number, Traversal
 from splat_ls.terraform.semantic.splat_site import splat_sites
 
 
@@ -22,12 +14,12 @@ def to_legacy(traversal: Traversal, text: str) -> str | None:
     None unless `traversal` has exactly one splat, and that splat is `[*]`. Also None if the meaning would change.
     """
     sites = splat_sites(traversal)
-    if len(sites) != 1 or sites[0].is_legacy:
+    if len(sites) != 1:
         return None
     written = ""
     for step in traversal.steps[sites[0].marker :]:
         match step:
-            case FullSplatStep() | LegacySplatStep():
+            case FullSplatStep():
                 written += ".*"
             case AttributeStep(name=name):
                 written += f".{name}"
