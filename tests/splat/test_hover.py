@@ -32,6 +32,8 @@ var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
 var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
 var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
 var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
+var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
+var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
 var.site[*]                              # A list with the value in it, or an empty list if it's null
 var.site[*].index                        # A list with the `index` of `var.site`, or an empty list if that's null
 var.disks[*].size                        # The `size` of each element. Fails when `var.disks` is null

@@ -21,8 +21,8 @@ def paragraphs(path):
     return path.read_text("utf-8").removesuffix("\n").split("\n\n")
 
 
-def snippets_in(folder):
-    for path in sorted(folder.glob("*.hcl")):
+def snippets_in(folder, pattern="*.hcl"):
+    for path in sorted(folder.glob(pattern)):
         title = None
         for number, case in enumerate(paragraphs(path)):
             if case.startswith("### "):

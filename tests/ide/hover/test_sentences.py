@@ -1,4 +1,4 @@
-"""The sentence and the equivalent in a hover. Splats that work are in tests/splat/test_hover.py."""
+"""The sentence and the equivalent in a hover. Most splats are in tests/splat/test_hover.py."""
 
 from __future__ import annotations
 
@@ -16,12 +16,10 @@ terraform_data.keyed[*].id               # Fails: `terraform_data.keyed` is a ma
 terraform_data.keyed[*]                  # A list with the whole map in it. Probably meant:
 local.holes[*].id                        # Fails: an element has no `id`
 local.ports[*].port                      # Fails: `local.ports` is an object. Probably meant:
-var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
 var.hosts[*].nope                        # Fails: the elements have no `nope`
 var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
 local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`. It means:
-var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
 concat(var.users[*], [])                 # A list with the whole map in it, or an empty list if it's null
 
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:

@@ -42,6 +42,7 @@ locals {
         ("convert --to splat 'try([for h in local.hosts[0] : h.ip], [])'", 1, "is a single object, not a list.\n"),
         ("convert --to for 'try(var.subnets[*].id, [])'", 1, "but a splat doesn't.\n"),
         ("convert --to splat 'x[*].a.*.b[*]'", 1, "Nothing here can be converted to a splat.\n"),
+        ("convert --to splat '[for h in local.hosts : h.nope]'", 0, "local.hosts[*].nope\n"),
         ("convert --to for 'upper('", 2, "Invalid expression: upper(\n"),
     ],
 )
@@ -101,6 +102,7 @@ def test_convert_accepts_a_doubt_with_unsafe_and_explain_states_it(splat_ls: Com
     ("loop", "reason"),
     [
         ("[for o in x : upper(o.a)]", "can only read attributes and indexes of a list's elements"),
+        ('[for c in "abc" : c]', "can only read attributes and indexes of a list's elements"),
         ("[for o in x : o.a if o.on]", "can't filter"),
         ("{ for o in x : o.a => o }", "can't build a map"),
     ],
@@ -127,3 +129,44 @@ def test_convert_says_why_a_loop_is_no_splat(splat_ls: CommandLine, loop: str, r
 def test_convert_takes_a_null_check_or_a_loop(splat_ls, form, code, printed):
     ran = splat_ls(f"convert --to {form} -", stdin=code)
     assert (ran.status, ran.out) == (0, f"{printed}\n")
+
+
+@pytest.mark.parametrize(
+    ("code", "reason"),
+    [
+        ("var.x[*]", "`var.x` may not be a list, and only a splat makes it one. Use `--unsafe`"),
+        ("can(var.x[*].a[*].b)", "`var.x` may not be a list"),
+        ("can(var.x[*].a == [])", "`var.x` may not be a list"),
+        ("try(tomap(null)[*].a, [])", "`tomap(null)` is a map"),
+        ("var.subnets.*[0]", "`var.subnets` is a map: a `for` visits its elements, but a splat doesn't.\n"),
+        ("try(one([{ a = 1 }])[*].b, [])", "is a map: a `for` visits its elements, but a splat doesn't.\n"),
+    ],
+)
+def test_convert_gives_the_first_reason_against_a_loop(splat_ls, code, reason):
+    splat_ls.write({"main.tf": MODULE})
+    ran = splat_ls("convert --to for -", stdin=code)
+    assert ran.status == 1
+    assert reason in ran.err
+
+
+@pytest.mark.parametrize(
+    ("arguments", "note"),
+    [
+        ("--to splat '[for s in var.subnets : s] == []'", "`values(var.subnets)` may change the result of `==`."),
+        ("--to for 'var.a_name_that_is_far_too_long_to_be_quoted_in_a_sentence[*].a'", "if the source is a list."),
+        # Code that already fails isn't blamed on the conversion.
+        ("--to for '[var.x[*], local.hosts[1]]'", "does the same if `var.x` is a list."),
+    ],
+)
+def test_convert_states_its_condition(splat_ls, arguments, note):
+    splat_ls.write({"main.tf": MODULE})
+    ran = splat_ls(f"convert --unsafe {arguments}")
+    assert ran.status == 0
+    assert note in ran.err
+
+
+@pytest.mark.parametrize("code", ["null[*].ip", "local.hosts[0][*].ip"])
+def test_a_known_source_has_one_form_and_no_condition(splat_ls, code):
+    splat_ls.write({"main.tf": MODULE})
+    ran = splat_ls("convert --to for -", stdin=code)
+    assert (ran.status, ran.err) == (0, "")

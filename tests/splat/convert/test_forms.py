@@ -309,3 +309,13 @@ def test_an_untyped_variable_that_is_null_by_default_may_be_one_value():
         "Convert to a `for` expression (if it's a list)",
         "Convert to a null check (if it's not a list)",
     ]
+
+
+def test_a_splat_converts_next_to_a_broken_line():
+    first, *_ = menu(LOCAL % "[\n    var.any[$0*],\n    var.,\n  ]", FILES)
+    assert (first.title, first.disabled) == ("Convert to a null check (if it's not a list)", None)
+
+
+def test_a_loop_with_a_broken_source_has_no_splat():
+    found = rewrites(LOCAL % "[\n    f$0or h in var. :\n    h.name\n  ]", FILES)
+    assert found == ([], ["A splat can only read attributes and indexes of a list's elements"])

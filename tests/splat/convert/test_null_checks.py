@@ -45,6 +45,11 @@ def test_near_misses(text):
     assert menu(text, MODULE) == []
 
 
+def test_an_outer_conditional_may_notice_the_new_type():
+    (action,) = menu(DYNAMIC % "var.on ? (var.one == null $0? [] : [var.one]) : var.any", MODULE)
+    assert action.title == "Convert to a splat (may change the result of the conditional)"
+
+
 @pytest.mark.engine
 def test_the_elements_stay_the_same(tmp_path):
     old = "[for host in var.list : [for disk in (host.disk == null $0? [] : [host.disk]) : disk.size]]"

@@ -108,6 +108,7 @@ def test_an_idiom_stays_if_its_value_could_change(marked):
         (2, "$0element(aws_subnet.two[*].id, count.index)", True),
         (3, "$0element(aws_subnet.two[*].id, count.index)", False),
         (2, "$0element(reverse(var.disks)[*].size, count.index)", False),
+        (2, "$0element(var.disks, count.index)", False),
         (2, "[for count in var.untyped : $0element(aws_subnet.two[*].id, count.index)]", False),
     ],
 )
@@ -177,6 +178,7 @@ def test_a_multiplication_is_not_called_a_splat(marked, title):
         (OUTPUT % "var.disks[$0*].size", "can turn an output into a tuple"),
         (OUTPUT % "[$0for disk in var.disks : disk.size]", "can turn an output into a list"),
         (OUTPUT % "var.on[$0*]", "can turn an output into a list"),
+        (OUTPUT % "one(var.untyped)[$0*].size", "if it's not a list; can turn an output into a list"),
         (OUTPUT % "var.untyped[$0*].size", "if it's a list; can turn an output into a tuple"),
         (OUTPUT % "{ a = local.a }" + "locals { a = var.disks[$0*].size }", "can turn an output into a tuple"),
         (OUTPUT % "aws_subnet.two[$0*].id", ""),

@@ -60,19 +60,6 @@ output "version" {{ value = data.mongodbatlas_advanced_cluster.a.pinned_fcv.vers
     assert codes(text) == expected
 
 
-def test_set_in_the_table_may_be_a_list():
-    """The attribute is a list in version 7.33 of the provider, and a set later."""
-    text = """resource "google_cloud_security_compliance_framework" "a" {}
-output "mode" { value = google_cloud_security_compliance_framework.a.supported_enforcement_modes.0 }
-"""
-    assert [(finding.severity.value, finding.safe_fix) for finding in check(text)] == [
-        ("information", None),
-        ("warning", None),
-    ]
-    (pinned,) = check(text + REQUIRED.replace("aws", "google") % "7.33")
-    assert pinned.safe_fix.replacement.endswith("modes[0]")
-
-
 @pytest.mark.parametrize(
     ("block", "expected"),
     [

@@ -630,3 +630,52 @@ module "child" {
 variable "on" {}
 variable "v" {}
 output "first" { value = var.on ? var.v["eu"] : "" }
+
+### A null default has no key that the splat could read
+variable "v" {
+  type    = map(any)
+  default = null
+}
+locals { a = var.v[*].name }
+#>           ^^^^^^^^^^^^^ warning map-splat: `var.v` is a map, not a list
+#> manual: Use `values(coalesce(var.v, {}))[*].name`
+
+### Nor does a map in tfvars that lacks the key
+variable "v" { type = map(any) }
+locals { a = var.v[*].name }
+#>           ^^^^^^^^^^^^^ warning map-splat: `var.v` is a map, not a list
+#> unsafe: Use `values(var.v)[*].name`
+#> update: Use `[for o in var.v : o.name]`
+#> update: Use `{ for k, o in var.v : k => o.name }` (keeps the keys)
+#- terraform.tfvars
+v = { eu = { name = "a" } }
+
+### A loop reads a key of the default
+variable "v" {
+  type    = map(object({ name = string }))
+  default = { name = { name = "a" } }
+}
+locals { a = [for o in var.v[*] : o.name] }
+
+### The content of a `dynamic` block shows that the map isn't an optional value
+resource "other_thing" "this" {
+  dynamic "tag" {
+    for_each = var.tags[*]
+#>             ^^^^^^^^^^^ warning map-splat: `var.tags` is a map, so `[*]` wraps it in a one-element list
+#> unsafe: Use `var.tags`
+#> unsafe: Use `values(var.tags)`
+#> update: Use `[for o in var.tags : o]`
+    content { name = upper(tag.value) }
+  }
+}
+
+### A module whose outputs are alike is still one object
+module "net" { source = "./net" }
+locals { a = keys(module.net[*]) }
+#>                ^^^^^^^^^^^^^ hint single-value-splat: `module.net` is a single module
+#>                ^^^^^^^^^^^^^ error type-mismatch: `keys` takes a map, not a list
+#> manual: Use `module.net`
+#> unsafe: Use `one(module.net[*])`
+#- net/main.tf
+output "a" { value = "a" }
+output "b" { value = "b" }

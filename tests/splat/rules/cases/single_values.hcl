@@ -117,3 +117,14 @@ resource "aws_instance" "this" { availability_zone = element(data.aws_availabili
 #>                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `availability_zone` takes a string, not a list
 #> manual: Use `data.aws_availability_zones.all.names` instead of `data.aws_availability_zones.all[*].names`
 #>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `data.aws_availability_zones.all` is a single data source
+
+### A block with `enabled` needs its splat, even if it's always on
+resource "terraform_data" "on" {
+  lifecycle { enabled = true }
+}
+locals {
+  a = terraform_data.on[*].id
+  b = [for o in terraform_data.enabled : o.id]
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error single-value-splat: `terraform_data.enabled` is a single resource
+#> update: Use `terraform_data.enabled[*].id`
+}
