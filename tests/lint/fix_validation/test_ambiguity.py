@@ -36,8 +36,9 @@ def test_a_doubtful_fix_is_offered_but_not_applied(block, offered):
     assert finding.best_fix is None
 
 
-def test_no_fix_is_offered_after_which_the_fallback_still_wins():
+def test_no_advice_is_given_after_which_the_fallback_still_wins():
     (finding,) = check(BLOCKS + 'output "a" { value = try(abspath(aws_eip.zone[*].id), null) }\n')
-    assert finding.menu == ()
+    assert finding.advice is None
+    assert [fix.remark for fix in finding.menu] == ["needs a second fix"]
     (finding,) = check(BLOCKS + 'output "a" { value = try(length(aws_eip.zone[*].id), null) }\n')
     assert finding.replacement == "values(aws_eip.zone)[*].id"
