@@ -154,3 +154,15 @@ def test_a_deleted_open_file_counts_again_when_it_is_back(tmp_path, name):
     assert file.codes == ["fails-when-off"]
     change_on_disk(editor, {name: "on = false\n"})
     assert file.codes == ["fails-by-default"]
+
+
+@pytest.mark.parametrize(("is_saved", "codes"), [(False, ["map-splat"]), (True, ["unknown-name"])])
+def test_a_deleted_open_file_counts_if_it_has_unsaved_edits(tmp_path, is_saved, codes):
+    write(tmp_path, {"main.tf": IPS, "inputs.tf": HOSTS})
+    editor = Editor(tmp_path)
+    file = editor.open("inputs.tf", HOSTS)
+    file.edit((0, 0, "# Inputs\n"))
+    change_on_disk(editor, {"inputs.tf": file.text if is_saved else HOSTS})
+    (tmp_path / "inputs.tf").unlink()
+    editor.file_changed("inputs.tf")
+    assert editor.codes("main.tf") == codes
