@@ -101,3 +101,14 @@ async def test_a_light_bulb_can_be_cancelled(request_actions):
     editor.tell("$/cancelRequest", {"id": number})
     assert (await editor.answer(number))["error"]["code"] == LSPErrorCodes.RequestCancelled
     await editor.until(lambda: file.codes)
+
+
+async def test_a_newer_light_bulb_replaces_one_that_waits(request_actions):
+    editor, file, older = await request_actions(triggerKind=AUTOMATIC)
+    cursor = LOCALS.index("*")
+    params = {"textDocument": {"uri": file.uri}, "range": file.range(cursor, cursor)}
+    newer = editor.request(
+        "textDocument/codeAction", {**params, "context": {"diagnostics": [], "triggerKind": AUTOMATIC}}
+    )
+    assert (await editor.answer(newer))["result"]
+    assert (await editor.answer(older))["result"] == []
