@@ -29,7 +29,8 @@ def test_a_finding_has_a_quick_fix_but_no_automatic_one(tmp_path, name, line, ab
 
 
 @pytest.mark.parametrize(
-    ("pasted", "other_form"), [("x[*].id", "[for o in x : o.id]"), ("[\n  for o in x : o.id\n]", "x[*].id")]
+    ("pasted", "other_form"),
+    [("x[*].id", "[for o in x : o.id]"), ("[\n  for o in x : o.id\n]", "x[*].id"), ("x == null ? [] : [x]", "x[*]")],
 )
 def test_a_paste_into_an_empty_buffer_has_a_hover_and_a_conversion(tmp_path, pasted, other_form):
     file = Editor(tmp_path).open("untitled:Untitled-1", "")

@@ -296,3 +296,9 @@ def test_breaking_a_line_of_a_working_module_only_adds_a_syntax_error(line):
             broken_states += 1
             assert set(codes(tree.text)) == {"syntax-error"}, tree.text
     assert broken_states
+
+
+def test_nothing_mentions_the_code_that_recovery_makes_up(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module('join(",", var.hosts[*].id', "{ for k, v in var.hosts[*] "))
+    assert [action["title"] for action in file.actions(file.text.index("*"))] == ["Convert to a `for` expression"]
+    assert file.ask("hover", file.text.index("for k")) is None
