@@ -102,7 +102,14 @@ if #vim.api.nvim_get_runtime_file("lua/splat_ls/health.lua", false) > 0 then
   vim.api.nvim_exec_autocmds("FocusGained", {})
   passes("git checkout of a hidden buffer", function() return has("map-splat") end)
 
+  local function is_healthy()
+    return shows("OK .*splat-ls \\d") and shows("OK Running") and not shows("WARNING\\|ERROR")
+  end
   vim.cmd.checkhealth("splat_ls")
-  passes("health", function() return shows("OK .*splat-ls \\d") and shows("OK Running") and not shows("WARNING\\|ERROR") end)
+  passes("health", is_healthy)
+  vim.cmd.bwipeout()
+  vim.lsp.is_enabled = nil
+  vim.cmd.checkhealth("splat_ls")
+  passes("health with the API of Neovim 0.11.0", is_healthy)
 end
 vim.cmd("qall!")

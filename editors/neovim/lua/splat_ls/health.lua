@@ -20,7 +20,8 @@ local function check_server()
   for _, client in ipairs(clients) do
     health.ok(("Running. Open files: %d"):format(vim.tbl_count(client.attached_buffers)))
   end
-  if not vim.lsp.is_enabled("splat_ls") then
+  -- Neovim only has `is_enabled` from 0.11.2 on.
+  if vim.lsp.is_enabled and not vim.lsp.is_enabled("splat_ls") then
     health.warn("Not enabled", '`vim.lsp.enable("splat_ls")`')
   elseif #clients == 0 then
     health.info("Not running. It starts when you open a `.tf` or `.tofu` file.")
