@@ -1,12 +1,21 @@
 // What the VS Code extension's installer says if something is missing.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { test } from "node:test";
+import { after, test } from "node:test";
 
-const installer = path.join(import.meta.dirname, "../../editors/vscode/install.mjs");
+// The installer runs in a copy, because it replaces the last build.
+const source = path.join(import.meta.dirname, "../../editors/vscode");
+const copy = mkdtempSync(path.join(tmpdir(), "splat-ls-extension-"));
+after(() => rmSync(copy, { recursive: true }));
+cpSync(source, copy, { recursive: true, filter: (file) => !["node_modules", "node", "server"].includes(path.basename(file)) });
+symlinkSync(path.join(source, "node_modules"), path.join(copy, "node_modules"));
+
+const installer = path.join(copy, "install.mjs");
+const failingPip = '[ "$5" != wheel ] || { echo No network >&2; false; }';
+const workingPip = '[ "$5" != wheel ] || /bin/mkdir dist server';
 const asNode16 = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '16.0.0' })";
 
 // Each case has Node.js's arguments, the shell scripts on the PATH, and the message.
@@ -19,6 +28,8 @@ const CASES = [
   [[installer], { npm: "true", py: "true" }, /Couldn't run `code`/],
   [[installer, "codium"], { npm: "true", python3: "true", code: "true" }, /Couldn't run `codium`/],
   [[installer], { npm: '[ "$1" != ci ]', python3: "true", code: "true" }, /Couldn't download the npm packages/],
+  [[installer], { npm: "true", python3: failingPip, code: "true" }, /^No network\nCouldn't build the extension.*\n$/],
+  [[installer], { npm: "true", python3: workingPip, code: "echo splat-ls.splat-ls@0.1.0" }, /^Couldn't install the extension/],
 ];
 
 for (const [args, programs, message] of CASES) {
