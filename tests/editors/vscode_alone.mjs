@@ -2,9 +2,9 @@
 // Then a stand-in for HashiCorp's extension comes and goes.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { squiggle, step, withWorkbench } from "./workbench.mjs";
+import { colored, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [install, uninstall, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
@@ -13,9 +13,11 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
   const open = (name) => page.locator(".explorer-folders-view .monaco-list-row", { hasText: name }).dblclick();
   const configure = (changed) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(changed));
+  const line = (text) => page.locator(".view-line", { hasText: text });
   const error = squiggle(page, "error");
   mkdirSync(path.join(folder, ".vscode"));
   writeFileSync(path.join(folder, "zones.tf"), "");
+  writeFileSync(path.join(folder, "prod.tfvars"), "zones = []");
 
   /** Asks for the completions at the cursor, and waits until they have some text. */
   async function suggests(text) {
@@ -24,10 +26,27 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
     await page.keyboard.press("Escape");
   }
 
+  /** Types a quote into the list of `zones = []`, waits for the closing one, and removes both. */
+  async function closesQuotes() {
+    await open("prod.tfvars");
+    await colored(line("zones ="), "zones").click();
+    await page.keyboard.press("End");
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.type('"');
+    await line('zones = [""]').waitFor();
+    await page.keyboard.press("Backspace");
+  }
+
   await open("main.tf");
   await error.hover({ force: true });
   await page.locator(".monaco-hover", { hasText: "[for " }).waitFor();
   step("from the README's command to a hover");
+
+  await colored(line("for_each"), "toset").waitFor();
+  await colored(page.locator(".monaco-hover"), "for").waitFor();
+  await picture("alone-colors");
+  await closesQuotes();
+  step("colors in code, hovers and tfvars, and quotes that close");
 
   await open("zones.tf");
   await page.locator(".monaco-editor[data-uri$='zones.tf']").click();
@@ -63,17 +82,28 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   await suggests("list(string)");
   step("the user's settings win");
 
+  // Only HashiCorp's grammar tells a block's label from a string.
+  await open("main.tf");
+  const string = await colored(line("for_each"), '"app"').getAttribute("class");
+  await colored(line("resource"), '"logs"').and(page.locator(`:not([class="${string}"])`)).waitFor();
+  await picture("alongside-colors");
+  await closesQuotes();
+  step("the other extension's colors, and quotes that close");
+
   shell(uninstall);
   assert.equal(shell("code --list-extensions").trim(), "hashicorp.terraform");
   step("uninstalling");
 });
 
-/** Returns the path of an extension with the name of HashiCorp's, and its setting for terraform-ls. */
+/** Returns the path of an extension with the name of HashiCorp's, its grammar, and its setting for terraform-ls. */
 function packStandIn(folder) {
   const configuration = { properties: { "terraform.languageServer.enable": { type: "boolean", default: true } } };
-  const manifest = { publisher: "hashicorp", name: "terraform", version: "2.0.0", engines: { vscode: "*" }, contributes: { configuration } };
+  // The grammar names no language, so that it's only used if ours hands over. Otherwise, the last extension would win.
+  const grammars = [{ scopeName: "source.hcl.terraform", path: "grammar.json" }];
+  const manifest = { publisher: "hashicorp", name: "terraform", version: "2.0.0", engines: { vscode: "*" }, contributes: { configuration, grammars } };
   mkdirSync(path.join(folder, "extension"));
   writeFileSync(path.join(folder, "extension/package.json"), JSON.stringify(manifest));
+  cpSync(path.join(process.env.VSCODE, "node_modules/tm-grammars/grammars/terraform.json"), path.join(folder, "extension/grammar.json"));
   execFileSync(process.env.PYTHON, ["-m", "zipfile", "--create", "stand-in.vsix", "extension"], { cwd: folder });
   return path.join(folder, "stand-in.vsix");
 }

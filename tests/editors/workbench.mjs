@@ -33,13 +33,12 @@ export const step = (name) => console.log(`ok - ${name} (${Math.round(performanc
  * Opens a window on a copy of `module`, runs `use(page, folder, shell)` in it, and closes everything.
  *
  * The extension comes from the file `vsix`, or from the shell command `install`. There and in `shell`, `code` is this editor.
- * `neighbors` are folders with other extensions. After an error there's a picture of the window in `pictures`.
+ * After an error there's a picture of the window in `pictures`.
  */
-export async function withWorkbench({ vsix, install, module, pictures, neighbors = [], settings = {}, window = {} }, use) {
+export async function withWorkbench({ vsix, install, module, pictures, settings = {}, window = {} }, use) {
   const home = mkdtempSync(path.join(tmpdir(), "splat-ls-vscode-"));
   const folder = path.join(home, path.basename(module));
   cpSync(module, folder, { recursive: true });
-  neighbors.forEach((each) => cpSync(each, path.join(home, "extensions", path.basename(each)), { recursive: true }));
   mkdirSync(path.join(home, "data/User"), { recursive: true });
   writeFileSync(path.join(home, "data/User/settings.json"), JSON.stringify({ ...QUIET, ...settings }));
   // Extensions get their PATH from a login shell, not from here.
@@ -82,6 +81,11 @@ export async function withWorkbench({ vsix, install, module, pictures, neighbors
  */
 export function squiggle(page, severity) {
   return page.locator(`.squiggly-${severity}`).first();
+}
+
+/** Locates a token that has a color of its own. VS Code gives plain text the class `mtk1`. */
+export function colored(parent, text) {
+  return parent.locator(`[class^=mtk]:not(.mtk1):text-is(${JSON.stringify(text)})`).first();
 }
 
 /**
