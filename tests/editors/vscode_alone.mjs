@@ -51,7 +51,10 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   await open("zones.tf");
   await page.locator(".monaco-editor[data-uri$='zones.tf']").click();
   await page.locator("#status\\.editor\\.mode", { hasText: "Terraform" }).waitFor();
-  await page.keyboard.type('variable "zones" { type = list(string) }\n\nlocals {\nnames = [for zone in var.');
+  // Don't rely on a brace closing itself. VS Code only does that once it has colored the lines above, and tests type faster.
+  await page.keyboard.insertText('variable "zones" { type = list(string) }\n\nlocals {\n\n}');
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.type("  names = [for zone in var.");
   await page.locator(".suggest-widget .monaco-list-row", { hasText: "list(string)" }).waitFor();
   await picture("alone-completion");
   await page.keyboard.press("Enter");
