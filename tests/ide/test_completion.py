@@ -74,7 +74,7 @@ def test_attributes(value: str, some: list[str]) -> None:
         ("each.value.taints[0].$0", ["key"]),
         ('"${taint.value.k$0', ["key"]),
         ("each.$0", []),
-        ("taint.$0", []),
+        ("taint.$0", ["key", "value"]),
         ("rule.value.$0", []),
     ],
 )
@@ -88,6 +88,42 @@ resource "a" "b" {{
     content {{
       x = {value}
 """)
+    assert list(found.types if found else ()) == names
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        "var.$0[*].labels",
+        "var.po$0ols.*.labels",
+        "var.$0[0].taints[ * ].key",
+        "values(var.po$0)[*].labels",
+        "concat(var.$0, [])[*].labels",
+        "concat(\n    var.$0, # All.\n  )[*].labels",
+        "length(var.$0[*].labels",
+        "{\n    a = var.$0[*].labels\n    b = 1 2\n  }",
+    ],
+)
+def test_the_source_of_a_splat(value):
+    assert [item.split()[0] for item in offered(value)] == ["pools"]
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ('variable "net" { type = object({ cidr = string }) }\nlocals { a = var.net.$0 }', ["cidr"]),
+        ('variable "a" {\n  validation {\n    condition = var.$0', ["a", "pools"]),
+        ("locals {\n  a = 1\n  b = local.$0\n}", ["a", "by_name", "literal", "merged"]),
+        ("locals {\n  a = { size = 1 }\n  b = local.a.$0\n}", ["size"]),
+        ('output "a" { value = local.merged.$0 }', ["size", "zone"]),
+        ('output "a" { value = [for each in [{ size = 1 }] : each.$0] }', ["size"]),
+        ('output "a" { value = local.$0 }', []),
+        ('output "a" { value = local.literal.$0 }', []),
+        ('resource "a" "b" {\n  count = 2\n  x = count.$0', []),
+    ],
+)
+def test_references_that_terraform_ls_misses(text, names):
+    _, found = completion(text)
     assert list(found.types if found else ()) == names
 
 
@@ -111,8 +147,10 @@ def test_the_most_used_ones_come_first() -> None:
     "value",
     [
         "aws_instance.web.$0",
-        "local.literal.$0",
-        "local.$0",
+        "concat(var.$0, var.pools[*].labels)",
+        "concat(var.pools[*].labels, var.$0)",
+        "var.$0[0]",
+        'var.$0["[*]"]',
         "module.app.$0",
         "one([sensitive({ secret = 1 })]).$0",
         "aws_instance.$0",
