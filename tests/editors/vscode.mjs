@@ -130,8 +130,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   do {
     await page.keyboard.press("F1");
     await page.keyboard.type("New Untitled Text File");
-    await page.locator(".quick-input-list .monaco-list-row", { hasText: "New Untitled Text File" }).first().waitFor();
-    await page.keyboard.press("Enter");
+    await page.locator(".quick-input-list .monaco-list-row", { hasText: "File: New Untitled Text File" }).click();
     await page.locator(".tab.active", { hasText: "Untitled" }).waitFor();
     await page.waitForTimeout(500);
   } while (!(await mode.count())); // Again, if the setting wasn't there yet.
