@@ -21,7 +21,7 @@ local function is_alongside()
 end
 
 -- Attaches a server that runs inside Neovim and has no features.
-local function attach(name)
+local function attach(name, filetypes)
   local function connect(dispatchers)
     local function exit() dispatchers.on_exit(0, 0) end
     return {
@@ -34,7 +34,7 @@ local function attach(name)
       terminate = exit,
     }
   end
-  local other = vim.lsp.get_client_by_id(vim.lsp.start({ name = name, cmd = connect }))
+  local other = vim.lsp.get_client_by_id(vim.lsp.start({ name = name, cmd = connect, filetypes = filetypes }))
   passes(name .. " attaches", function() return other.initialized end)
   return other
 end
@@ -53,17 +53,36 @@ local function open_module()
   vim.cmd.edit(folder .. "/main.tf")
 end
 
+-- Checks another file of the module, and returns to `main.tf`.
+local function passes_in(name, lines, condition)
+  local file = vim.fs.joinpath(vim.fn.expand("%:p:h"), name)
+  vim.fn.writefile(lines, file)
+  vim.cmd.split(file)
+  passes(name, condition)
+  vim.cmd.close()
+end
+
+local function has_syntax_error()
+  return has("syntax-error")
+end
+
+local BROKEN = { "", "locals {", "  c = var.zones.0", "  d = 1 2", "}" }
+
 open_module()
 attach("tflint")
 passes("alone, next to an unrelated server", is_alone)
 local terraform_ls = attach("terraformls")
 passes("alongside a server that attaches later", is_alongside)
+passes_in("alone.tofu", BROKEN, is_alone)
+passes_in("alone.tftest.hcl", { "variables {", "  a = 1 2", "}" }, has_syntax_error)
 terraform_ls:stop()
 passes("alone after it stops", is_alone)
 
 open_module()
-attach("tofu_ls")
+attach("tofu_ls", { "opentofu", "opentofu-vars", "terraform" })
 passes("alongside a server that attaches first", is_alongside)
+passes_in("alongside.tofu", BROKEN, is_alongside)
+passes_in("alone.tfvars", { "zones = [1 2]" }, has_syntax_error)
 client().settings = { ["splat-ls"] = { rules = { ["legacy-index"] = "off" } } }
 client():notify("workspace/didChangeConfiguration", { settings = client().settings })
 passes("still alongside after other settings change", function() return #vim.diagnostic.get(0) == 0 end)

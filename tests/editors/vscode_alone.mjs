@@ -75,6 +75,11 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   await suggests("No suggestions");
   step("alongside an extension that's installed later");
 
+  writeFileSync(path.join(folder, "other.tofu"), "locals {\n  a = 1 only_in_tofu\n}\n");
+  await page.locator(".markers-panel .monaco-list-row", { hasText: "only_in_tofu" }).waitFor();
+  await picture("alongside-tofu");
+  step("a syntax error in a file that the other server doesn't read");
+
   configure({ "terraform.languageServer.enable": false });
   await error.waitFor();
   await suggests("list(string)");

@@ -2,32 +2,51 @@
 
 local M = {}
 
-local ALONE = { standalone = true }
-local ALONGSIDE = { standalone = false, ["rules.syntax-error"] = "off" }
+-- The suffixes of the files that each server can read, by a pattern for its name.
+local OTHER_SERVERS = {
+  ["terraform[-_]?ls"] = { ".tf", ".tfvars" },
+  ["tofu[-_]?ls"] = { ".tf", ".tfvars", ".tofu" },
+}
 
 -- The defaults that each server got last, by client ID.
 local sent = {}
 
 -- Checks both the name and the program, because users can choose any name, or start a server through a wrapper.
-local function is_other_server(client)
+local function readable_suffixes(client)
   local command = client.config.cmd
   local program = type(command) == "table" and vim.fs.basename(command[1]) or ""
   local names = client.name .. " " .. program
-  return names:find("terraform[-_]?ls") or names:find("tofu[-_]?ls")
+  for pattern, suffixes in pairs(OTHER_SERVERS) do
+    if names:find(pattern) then
+      return suffixes
+    end
+  end
+  return {}
+end
+
+-- A server only gets the file types in its configuration. For example, nvim-lspconfig omits `terraform-vars` for tofu-ls.
+local function attaches_to(client, suffix)
+  local filetype = vim.filetype.match({ filename = "main" .. suffix })
+  return client.config.filetypes == nil or vim.list_contains(client.config.filetypes, filetype)
+end
+
+local function shares_buffer(client, other)
+  return vim.iter(pairs(client.attached_buffers)):any(function(buffer) return other.attached_buffers[buffer] end)
 end
 
 local function defaults_for(client)
-  for buffer in pairs(client.attached_buffers) do
-    if vim.iter(vim.lsp.get_clients({ bufnr = buffer })):any(is_other_server) then
-      return ALONGSIDE
+  local suffixes = {}
+  for _, other in ipairs(vim.lsp.get_clients()) do
+    for _, suffix in ipairs(readable_suffixes(other)) do
+      if shares_buffer(client, other) and attaches_to(other, suffix) then
+        table.insert(suffixes, suffix)
+      end
     end
   end
-  return ALONE
-end
-
--- Returns whether `settings` has a key such as `rules.syntax-error`, either dotted or nested.
-local function has(settings, key)
-  return settings[key] ~= nil or vim.tbl_get(settings, unpack(vim.split(key, ".", { plain = true }))) ~= nil
+  if #suffixes == 0 then
+    return { standalone = true }
+  end
+  return { alongside = suffixes }
 end
 
 -- Answers the server's request for settings. The user's `settings` and `init_options` win over the defaults.
@@ -36,7 +55,7 @@ function M.answer(_, params, context)
   local settings = vim.deepcopy(client.settings["splat-ls"] or {})
   sent[client.id] = defaults_for(client)
   for key, value in pairs(sent[client.id]) do
-    if not has(settings, key) and not has(client.config.init_options or {}, key) then
+    if settings[key] == nil and vim.tbl_get(client.config, "init_options", key) == nil then
       settings[key] = value
     end
   end
@@ -46,7 +65,7 @@ end
 -- Has each server ask for its settings again if its defaults have changed.
 function M.refresh()
   for _, client in ipairs(vim.lsp.get_clients({ name = "splat_ls" })) do
-    if sent[client.id] and sent[client.id] ~= defaults_for(client) then
+    if sent[client.id] and not vim.deep_equal(sent[client.id], defaults_for(client)) then
       client:notify("workspace/didChangeConfiguration", { settings = vim.NIL })
     end
   end
