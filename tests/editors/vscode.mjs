@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { openActions, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { colored, openActions, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -28,6 +28,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   mkdirSync(path.join(folder, ".vscode"));
 
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" }).dblclick();
+  await colored(editor, "resource").waitFor();
   const error = squiggle(page, "error");
   await error.waitFor();
   await squiggle(page, "info").waitFor();
@@ -97,7 +98,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   writeFileSync(path.join(folder, "services.tf"), SERVICES);
   writeFileSync(path.join(folder, "prod.tfvars"), 'on = false\nservices = {\n  web = { image = "web", replica = 3 }\n}\n');
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "prod.tfvars" }).dblclick();
-  await line("replica = 3").waitFor();
+  // Wait for colors, because a file opens as plain text, and a hover can get lost while its language changes.
+  await colored(line("replica = 3"), "3").waitFor();
   const warning = squiggle(page, "warning");
   await warning.hover({ force: true });
   await page.locator(".monaco-hover", { hasText: "has no such attribute" }).waitFor();
@@ -115,7 +117,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   writeFileSync(path.join(folder, "outputs.tf"), 'output "workers" { value = terraform_data.worker[*].id }\n');
   writeFileSync(path.join(folder, "workers.tf"), WORKERS);
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "workers.tf" }).dblclick();
-  await line("worker[*].input").waitFor();
+  await colored(line("worker[*].input"), "output").waitFor();
   await error.waitFor();
   await line('"worker"').getByText("for_each").click();
   await lightBulb.waitFor();

@@ -38,11 +38,11 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   }
 
   await open("main.tf");
+  await colored(line("for_each"), "toset").waitFor();
   await error.hover({ force: true });
   await page.locator(".monaco-hover", { hasText: "[for " }).waitFor();
   step("from the README's command to a hover");
 
-  await colored(line("for_each"), "toset").waitFor();
   await colored(page.locator(".monaco-hover"), "for").waitFor();
   await picture("alone-colors");
   await closesQuotes();
