@@ -15,8 +15,7 @@ class InvalidSyntax(SyntaxRule):
     In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
     So is a splat before the error in a single line. An argument that's set twice in one block is a syntax error too.
 
-    Editors show these errors once you stop typing, also in an open tfvars file. terraform-ls and tofu-ls show them too,
-    so next to either, turn this rule off in your editor. The VS Code extension and the Neovim plugin do that for you.
+    Editors show these errors once you stop typing, except in the files that they leave to terraform-ls or tofu-ls.
 
     If a broken line has a splat, `check` also names it on standard error, and always exits with 2.
 
