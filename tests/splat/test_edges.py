@@ -53,6 +53,7 @@ def with_values(rows, values):
 def rows_of(case):
     """Yields the lines that a case should have, each with the code whose value follows it, or with None."""
     *title, expression = [line for line in case.split("\n") if not line.startswith(("#>", "#="))]
+    assert all(line.startswith("###") for line in title), "Put a blank line between two expressions"
     yield from ((line, None) for line in title)
     yield expression, expression.replace("$0", "")
     text = BEFORE + expression + AFTER
