@@ -13,7 +13,7 @@ class InvalidSyntax(SyntaxRule):
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
     In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
-    So is a splat before the error in a single line. An argument that's set twice in one block is a syntax error too.
+    An argument that's set twice in one block is a syntax error too.
 
     Editors show these errors once you stop typing, except in the files that they leave to terraform-ls or tofu-ls.
 

@@ -21,7 +21,7 @@ class DuplicateName(NameRule):
 
     Override files don't count, nor does a `.tofu` file that replaces a `.tf` file. Different files are only compared in
     a folder that has a `terraform` block. Other folders often hold unrelated snippets.
-    A duplicate within one file is an error, and a local that's set twice in one block is a `syntax-error`.
+    A duplicate within one file is an error.
 
     `fix` changes nothing, even with `--unsafe`.
     """
