@@ -141,6 +141,8 @@ def test_a_renamed_open_file_only_counts_once_it_is_edited(tmp_path):
     assert file.ask("hover", HOSTS.index("*"))
     file.edit((0, 0, "\n"))
     assert "duplicate-name" in editor.codes("variables.tf")
+    file.edit((0, 1, ""))
+    assert editor.codes("variables.tf") == ["legacy-splat"]
 
 
 @pytest.mark.parametrize("name", ["terraform.tfvars", "prod.tfvars"])
