@@ -22,21 +22,25 @@ def shortened(new: str, old: str, width: int) -> str:
 
     The parts that `old` has too become `…`, longest first, because the reader has them on the screen.
     For example, the repair of `aws_subnet.private[*].id` becomes `values(…)[*].id`.
+    New parts only follow if that isn't enough.
     """
-    excess = len(new) - width
-    if excess <= 0:
+    if len(new) <= width:
         return new
-    unchanged = {code for code in _written_parts(old) if len(code) >= _MIN_PART and code != new}
+    unchanged = set(_written_parts(old))
+    parts = [span for span in _cuttable_parts(new) if _MIN_PART <= span.end - span.start < len(new)]
+    parts.sort(key=lambda span: span.end - span.start, reverse=True)
+    old_parts = [span for span in parts if new[span.start : span.end] in unchanged]
+    limit = max(width, _MIN_NEW_CODE)
     cuts: list[TextEdit] = []
-    for span in sorted(_cuttable_parts(new), key=lambda span: span.end - span.start, reverse=True):
-        code = new[span.start : span.end]
-        if excess > 0 and code in unchanged and not any(cut.span.contains(span) for cut in cuts):
-            # Keep the brackets of an expanded list, because `merge([…]...)` is easier to read than `merge(…...)`.
-            mark = "[…]" if code.startswith("[") and new.startswith("...", span.end) else "…"
-            cuts.append(TextEdit(span, mark))
-            excess -= len(code) - len(mark)
-    new = re.sub("…(, …)+", "…", apply_edits(new, sorted(cuts)))
-    return truncated(new, max(width, _MIN_NEW_CODE))
+    length = len(new)
+    for spans, room in ((old_parts, width), (parts, limit)):
+        for span in spans:
+            if length > room and not any(cut.span.touches(span) for cut in cuts):
+                # Keep the brackets of an expanded list, because `merge([…]...)` is easier to read than `merge(…...)`.
+                mark = "[…]" if new[span.start] == "[" and new.startswith("...", span.end) else "…"
+                cuts.append(TextEdit(span, mark))
+                length -= span.end - span.start - len(mark)
+    return truncated(re.sub("…(, …)+", "…", apply_edits(new, sorted(cuts))), limit)
 
 
 def truncated(code: str, width: int) -> str:

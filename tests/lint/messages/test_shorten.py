@@ -26,7 +26,8 @@ ITEMS = ", ".join(f"key_{number} = true" for number in range(20))
         ("merge([for o in @ : o.tags])", "merge([for o in @ : o.tags]...)", "merge([…]...)"),
         (f"{{ {ITEMS}, a = b }}", f"{{ {ITEMS}, a = [b] }}", "{ …, a = [b] }"),
         ("x", "[for k in var.availability_zones : x[k].id]", "[for k in var.availability_zones : x[k].id]"),
-        ("x", "coalescelist(x, y, z, @, @)", "coalescelist(x, y, z, @, …"),
+        ("x", "[for k in distinct(concat(@, @)) : x[k].id]", "[for k in … : x[k].id]"),
+        ("x", "[" + "1234, " * 20 + "]", "[" + "1234, " * 13 + "…"),
         ("x", "long_name" * 9, "long_name" * 9),
     ],
 )
