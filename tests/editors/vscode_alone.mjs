@@ -32,9 +32,18 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
     await colored(line("zones ="), "zones").click();
     await page.keyboard.press("End");
     await page.keyboard.press("ArrowLeft");
-    await page.keyboard.type('"');
-    await line('zones = [""]').waitFor();
-    await page.keyboard.press("Backspace");
+    // Try several times, because VS Code loads a language's quotes separately from its colors.
+    for (let attempt = 1; attempt <= 10; attempt++) {
+      await page.keyboard.type('"');
+      const typed = await line('zones = ["').textContent();
+      await page.keyboard.press("Backspace");
+      await line("zones = []").waitFor();
+      if (typed.includes('""')) {
+        return;
+      }
+      await page.waitForTimeout(1000);
+    }
+    throw new Error("Quotes don't close");
   }
 
   await open("main.tf");
