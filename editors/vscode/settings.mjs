@@ -11,8 +11,8 @@ const isOther = ([key, { deprecationMessage }]) => deprecationMessage || !key.st
 const others = Object.entries(configuration.properties).filter(isOther);
 const severities = ["error", "warning", "information", "hint", "off"];
 const groups = Object.entries({
-  splat: "All rules about splats. A rule's own setting wins.",
-  typecheck: "All rules about types, instances and names. Turn them off to check only splats and syntax. A rule's own setting wins.",
+  splat: "All rules about splats. A rule that's listed in settings.json keeps its own setting.",
+  typecheck: "All rules about types, instances and names. Turn them off to check only splats and syntax. A rule that's listed in settings.json keeps its own setting.",
 }).map(([name, markdownDescription], order) => [
   `splatLs.rules.${name}`,
   { order, scope: "resource", type: "string", enum: ["on", "off"], default: "on", markdownDescription },

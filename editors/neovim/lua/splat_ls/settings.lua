@@ -54,8 +54,10 @@ function M.answer(_, params, context)
   local client = assert(vim.lsp.get_client_by_id(context.client_id))
   local settings = vim.deepcopy(client.settings["splat-ls"] or {})
   sent[client.id] = defaults_for(client)
+  local own = vim.tbl_extend("keep", settings, client.config.init_options or {})
   for key, value in pairs(sent[client.id]) do
-    if settings[key] == nil and vim.tbl_get(client.config, "init_options", key) == nil then
+    -- The user's `alongside` also replaces the default `standalone`, which would cover all files.
+    if own[key] == nil and own.alongside == nil then
       settings[key] = value
     end
   end
