@@ -39,6 +39,7 @@ def test_it_converts_and_neither_form_has_a_finding(check, source, title):
         DYNAMIC % "var.one != null $0? [] : [var.one]",
         DYNAMIC % "var.one == null $0? [] : [1]",
         "locals { x = var.one == null $0? [] : [var.one] }",
+        "pasted = toset(var.one == null $0? [] : [var.one])",
     ],
 )
 def test_near_misses(text):
