@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, openActions, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { colored, openActions, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -26,6 +26,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   const toast = (text) => page.locator(".notification-toast", { hasText: text });
   const configure = (settings) => writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(settings));
   mkdirSync(path.join(folder, ".vscode"));
+  await waitForWatcher(page, folder);
 
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" }).dblclick();
   await colored(editor, "resource").waitFor();
@@ -170,6 +171,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   mkdirSync(path.join(folder, ".vscode"));
   write("envs/test.tfvars", 'env = ["test"]\n');
   write("main.tf", 'locals {\n  url = "https://${var.env}.example.com"\n}\n');
+  await waitForWatcher(page, folder);
 
   await inExplorer("envs").click();
   await inExplorer("test.tfvars").dblclick();

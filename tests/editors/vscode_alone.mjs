@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { colored, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [install, uninstall, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
@@ -18,6 +18,7 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   mkdirSync(path.join(folder, ".vscode"));
   writeFileSync(path.join(folder, "zones.tf"), "");
   writeFileSync(path.join(folder, "prod.tfvars"), "zones = []");
+  await waitForWatcher(page, folder);
 
   /** Asks for the completions at the cursor, and waits until they have some text. */
   async function suggests(text) {

@@ -74,6 +74,28 @@ export async function withWorkbench({ vsix, install, module, pictures, settings 
 }
 
 /**
+ * Waits until VS Code notices changes to the files in `folder`. Call this before a test relies on such a change.
+ *
+ * VS Code starts its file watcher when the window is idle, which can be after the first findings have appeared.
+ * An earlier change is never reported, so an open file would keep its old text.
+ */
+export async function waitForWatcher(page, folder) {
+  const rows = page.locator(".explorer-folders-view .monaco-list-row");
+  await rows.first().waitFor();
+  for (let attempt = 1; attempt <= 30; attempt++) {
+    const name = `probe-${attempt}.txt`;
+    const row = rows.filter({ hasText: name });
+    writeFileSync(path.join(folder, name), "");
+    const hasAppeared = await becomes(row, "visible", 3000);
+    rmSync(path.join(folder, name));
+    if (hasAppeared && (await becomes(row, "detached", 3000))) {
+      return;
+    }
+  }
+  throw new Error(`VS Code doesn't watch ${folder}`);
+}
+
+/**
  * Locates the first underline of a severity: `error`, `warning` or `info`. It's only "detached" once all of them are gone.
  *
  * A locator must not match several underlines, or Playwright throws instead of waiting.
@@ -98,16 +120,24 @@ export function colored(parent, text) {
 export async function openActions(page) {
   const menu = page.locator(".action-widget .monaco-list-row").first();
   await page.keyboard.press("Control+.");
-  try {
-    await menu.waitFor({ timeout: 10_000 });
-  } catch (error) {
-    if (!(error instanceof errors.TimeoutError)) {
-      throw error;
-    }
+  if (!(await becomes(menu, "visible", 10_000))) {
     console.log("# The menu of code actions didn't open. Trying once more.");
     await page.keyboard.press("Escape"); // In a menu that has just opened, Ctrl+. would apply the first action.
     await page.keyboard.press("Control+.");
     await menu.waitFor();
+  }
+}
+
+/** Returns whether `locator` reaches `state` within `timeout` milliseconds. */
+async function becomes(locator, state, timeout) {
+  try {
+    await locator.waitFor({ state, timeout });
+    return true;
+  } catch (error) {
+    if (error instanceof errors.TimeoutError) {
+      return false;
+    }
+    throw error;
   }
 }
 
