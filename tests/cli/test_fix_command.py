@@ -6,6 +6,7 @@ import os
 import re
 import stat
 import subprocess
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -222,3 +223,18 @@ def test_the_summary_only_lists_a_few_paths(splat_ls, count, shown):
     files = {f"{number}.tf": f"locals {{\n  a{number} = [].*.id\n}}\n" for number in range(count)}
     splat_ls.write(files)
     assert splat_ls(f"check {' '.join(files)}").out.endswith(f"`splat-ls fix {shown}`.\n")
+
+
+def test_a_file_is_not_read_again_for_each_other_file_that_is_fixed(splat_ls, monkeypatch):
+    reads = Counter()
+    real_open = open
+
+    def counting_open(path, *arguments, **options):
+        reads[os.path.basename(str(path))] += 1
+        return real_open(path, *arguments, **options)
+
+    monkeypatch.setattr("builtins.open", counting_open)
+    for folder, count in (("few", 2), ("many", 20)):
+        splat_ls.write({f"{folder}/{folder}{n}.tf": f"locals {{ ids{n} = var.hosts.*.id }}\n" for n in range(count)})
+        assert splat_ls(f"fix --diff {folder}").status == 1
+    assert reads["many0.tf"] == reads["few0.tf"] > 0

@@ -168,3 +168,16 @@ def test_a_deleted_open_file_counts_if_it_has_unsaved_edits(tmp_path, is_saved, 
     (tmp_path / "inputs.tf").unlink()
     editor.file_changed("inputs.tf")
     assert editor.codes("main.tf") == codes
+
+
+@pytest.mark.parametrize("is_reloaded", [False, True])
+def test_an_open_file_that_changes_on_disk_before_it_is_renamed_does_not_count(tmp_path, is_reloaded):
+    write(tmp_path, {"main.tf": IPS, "inputs.tf": HOSTS})
+    editor = Editor(tmp_path)
+    file = editor.open("inputs.tf", HOSTS)
+    change_on_disk(editor, {"inputs.tf": "# Inputs\n" + HOSTS})
+    if is_reloaded:
+        file.edit((0, 0, "# Inputs\n"))
+    (tmp_path / "inputs.tf").rename(tmp_path / "variables.tf")
+    editor.file_changed("inputs.tf", "variables.tf")
+    assert editor.codes("variables.tf") == ["legacy-splat"]
