@@ -103,12 +103,15 @@ async def test_a_light_bulb_can_be_cancelled(request_actions):
     await editor.until(lambda: file.codes)
 
 
-async def test_a_newer_light_bulb_replaces_one_that_waits(request_actions):
+@pytest.mark.parametrize("is_in_other_file", [False, True])
+async def test_a_newer_light_bulb_replaces_one_that_waits_in_its_file(request_actions, is_in_other_file):
     editor, file, older = await request_actions(triggerKind=AUTOMATIC)
+    if is_in_other_file:
+        file = editor.open("other/main.tf", LOCALS)
     cursor = LOCALS.index("*")
     params = {"textDocument": {"uri": file.uri}, "range": file.range(cursor, cursor)}
     newer = editor.request(
         "textDocument/codeAction", {**params, "context": {"diagnostics": [], "triggerKind": AUTOMATIC}}
     )
     assert (await editor.answer(newer))["result"]
-    assert (await editor.answer(older))["result"] == []
+    assert bool((await editor.answer(older))["result"]) is is_in_other_file
