@@ -40,3 +40,13 @@ def test_a_map_splat_with_a_real_name():
         f'resource "aws_route_table_association" "private" {{ for_each = {{}} }}\nlocals {{ ids = {LONG}[*].id }}'
     )
     assert finding.full_message == f"`{LONG}` uses `for_each`, so it's a map, not a list: use `values(…)[*].id`"
+
+
+def test_a_new_object_keeps_its_keys():
+    names = [f"{tier}_{zone}" for tier in ("public", "private") for zone in "abc"]
+    blocks = "".join(f'resource "aws_subnet" "{name}" {{}}\n' for name in names)
+    ids = ", ".join(f"aws_subnet.{name}.id" for name in names)
+    (finding,) = check(f'{blocks}resource "terraform_data" "route" {{ for_each = toset([{ids}]) }}')
+    assert finding.full_message.endswith(
+        "use `{ public_a = …, public_b = …, public_c = …, private_a = …, private_b = …, …`"
+    )
