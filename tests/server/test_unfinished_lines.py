@@ -298,7 +298,21 @@ def test_breaking_a_line_of_a_working_module_only_adds_a_syntax_error(line):
     assert broken_states
 
 
-def test_nothing_mentions_the_code_that_recovery_makes_up(tmp_path):
-    file = Editor(tmp_path).open("main.tf", module('join(",", var.hosts[*].id', "{ for k, v in var.hosts[*] "))
+def test_no_title_mentions_the_code_that_recovery_makes_up(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module('join(",", var.hosts[*].id'))
     assert [action["title"] for action in file.actions(file.text.index("*"))] == ["Convert to a `for` expression"]
-    assert file.ask("hover", file.text.index("for k")) is None
+
+
+@pytest.mark.parametrize(
+    ("value", "word"),
+    [
+        ("flatten(var.hosts[*].id", "flatten"),
+        ("var.hosts[*].id[0", "*"),
+        ("[for h in var.hosts[*] : h.", "for h"),
+        ("{ for k, v in var.hosts[*] ", "for k"),
+        ("{ for k, v in var.hosts[*] ", "v in"),
+    ],
+)
+def test_a_hover_on_the_unfinished_part_of_a_line_names_the_line(tmp_path, value, word):
+    file = Editor(tmp_path).open("main.tf", module(value))
+    assert hover(file, word) == "Line 8 doesn't parse, so this code isn't checked"
