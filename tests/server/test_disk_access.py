@@ -58,14 +58,14 @@ def test_a_poll_at_rest_lists_no_folder_and_rarely_runs_git(start, tmp_path, mon
     examined = record(monkeypatch, os, "stat")
     editor.poll()
     assert listed == commands == []
-    assert len([path for path in examined if "packages" in path]) == 2
+    assert len([path for path in examined if str(tmp_path / "packages") in path]) == 2
 
     assert file.codes == ["fails-by-default"]
     write(tmp_path, {".git/info/exclude": "envs\n"})
     for _ in range(20):
         editor.poll()
     assert file.codes == ["fails-when-off"]
-    assert not any("packages" in path for path in listed)
+    assert not any(str(tmp_path / "packages") in path for path in listed)
 
 
 CHANGES = {
@@ -135,7 +135,7 @@ def test_saves_and_new_files_do_not_search_the_repository(monorepo, tmp_path, mo
     file.save()
     editor.file_changed("web", "app/main.tf", "app/outputs.tf", "live/.terragrunt-cache/a/main.tf", "deleted.js")
     assert listed
-    assert not any("packages" in path for path in listed)
+    assert not any(str(tmp_path / "packages") in path for path in listed)
 
 
 def test_callers_follow_reported_changes(monorepo, tmp_path):
