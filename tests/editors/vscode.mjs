@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, openActions, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
+import { colored, openActions, openHover, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -43,8 +43,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await page.keyboard.press("Control+Shift+M");
   step("findings in closed files");
 
-  await error.hover({ force: true });
-  await page.locator(".monaco-hover", { hasText: "[for o in terraform_data.web : o.id]" }).waitFor();
+  await openHover(page, error, "[for o in terraform_data.web : o.id]");
   await picture("hover");
   step("hover");
 
@@ -71,7 +70,9 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   step("settings");
 
   await page.keyboard.press("Control+End");
-  await page.keyboard.type("locals {\nnames = var.disks[*].");
+  await page.keyboard.insertText("locals {}"); // A typed brace only closes itself once the lines above have their colors.
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.type("\nnames = var.disks[*].");
   await page.locator(".suggest-widget .monaco-list-row", { hasText: "name" }).waitFor();
   await page.locator(".squiggly-error").nth(1).waitFor(); // The unfinished line is underlined after a pause.
   await picture("completion");
@@ -102,8 +103,7 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   // Wait for colors, because a file opens as plain text, and a hover can get lost while its language changes.
   await colored(line("replica = 3"), "3").waitFor();
   const warning = squiggle(page, "warning");
-  await warning.hover({ force: true });
-  await page.locator(".monaco-hover", { hasText: "has no such attribute" }).waitFor();
+  await openHover(page, warning, "has no such attribute");
   await picture("tfvars");
   await warning.click({ force: true });
   await lightBulb.waitFor();

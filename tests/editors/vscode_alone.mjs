@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
+import { colored, openHover, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [install, uninstall, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
@@ -49,8 +49,7 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
 
   await open("main.tf");
   await colored(line("for_each"), "toset").waitFor();
-  await error.hover({ force: true });
-  await page.locator(".monaco-hover", { hasText: "[for " }).waitFor();
+  await openHover(page, error, "[for ");
   step("from the README's command to a hover");
 
   await colored(page.locator(".monaco-hover"), "for").waitFor();
@@ -76,7 +75,7 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   await page.keyboard.press("End");
   await page.keyboard.type("\nall = var.zones");
   await page.keyboard.press("F12");
-  await page.locator("#status\\.editor\\.selection", { hasText: "Ln 1, Col 1" }).waitFor();
+  await page.locator("#status\\.editor\\.selection", { hasText: /Ln 1, Col 1\b/ }).waitFor();
   await page.locator(".view-line", { hasText: "all =" }).click();
   step("alone: completion, a syntax error and a definition");
 

@@ -111,6 +111,24 @@ export function colored(parent, text) {
 }
 
 /**
+ * Rests the mouse on `target`, and waits for a hover that has `text`.
+ *
+ * If none appears, the mouse leaves and returns once, because VS Code drops a hover when the editor changes under it.
+ * For example, a file opens as plain text, and only then gets its language.
+ */
+export async function openHover(page, target, text) {
+  const hover = page.locator(".monaco-hover", { hasText: text });
+  await target.hover({ force: true });
+  if (!(await becomes(hover, "visible", 10_000))) {
+    console.log("# The hover didn't open. Trying once more.");
+    await page.mouse.move(0, 0);
+    await page.keyboard.press("Escape");
+    await target.hover({ force: true });
+    await hover.waitFor();
+  }
+}
+
+/**
  * Opens the menu of code actions at the cursor.
  *
  * If no menu appears, the keys are pressed once more, because VS Code can drop the menu's request.
