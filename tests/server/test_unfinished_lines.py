@@ -316,3 +316,8 @@ def test_no_title_mentions_the_code_that_recovery_makes_up(tmp_path):
 def test_a_hover_on_the_unfinished_part_of_a_line_names_the_line(tmp_path, value, word):
     file = Editor(tmp_path).open("main.tf", module(value))
     assert hover(file, word) == "Line 8 doesn't parse, so this code isn't checked"
+
+
+def test_a_hover_on_an_unfinished_call_names_the_line_of_its_error(tmp_path):
+    file = Editor(tmp_path).open("main.tf", module("concat(var.hosts[*].id,\n  var.hosts[*].zone,\n  var.)"))
+    assert hover(file, "concat") == "Line 10 doesn't parse, so this code isn't checked"
