@@ -117,15 +117,15 @@ export function colored(parent, text) {
  * For example, a file opens as plain text, and only then gets its language.
  */
 export async function openHover(page, target, text) {
-  const hover = page.locator(".monaco-hover", { hasText: text });
+  const hover = page.locator(".monaco-hover:visible");
   await target.hover({ force: true });
-  if (!(await becomes(hover, "visible", 10_000))) {
+  if (!(await becomes(hover.first(), "visible", 10_000))) {
     console.log("# The hover didn't open. Trying once more.");
     await page.mouse.move(0, 0);
     await page.keyboard.press("Escape");
     await target.hover({ force: true });
-    await hover.waitFor();
   }
+  await hover.filter({ hasText: text }).waitFor();
 }
 
 /**
