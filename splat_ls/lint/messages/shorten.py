@@ -52,12 +52,12 @@ def truncated(code: str, width: int) -> str:
 def _cuttable_parts(new: str) -> Iterator[Span]:
     """Yields the expressions and object items in `new`, and the starts of its references: `var.a` in `var.a[0].b`."""
     nodes = _nodes(new)
-    keys = {node.key.start for node in nodes if isinstance(node, IndexStep)}
+    index_keys = {node.key.start for node in nodes if isinstance(node, IndexStep)}
     object_keys = {Span(node.key.start, node.key.end) for node in nodes if isinstance(node, ObjectItem)}
     for node in nodes:
         if Span(node.start, node.end) in object_keys:
             continue  # A key is only cut with its whole item, because `… = …` says nothing.
-        if node.start in keys:
+        if node.start in index_keys:
             continue  # `…[each.key].id` shows which key has moved, and `…[…].id` doesn't.
         if isinstance(node, Expression | ObjectItem):
             yield Span(node.start, node.end)
