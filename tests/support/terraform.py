@@ -87,6 +87,27 @@ def planned_inputs(folder: Path, var_file: str) -> dict:
     return inputs
 
 
+def plan_without_failing(folder: Path, texts: Mapping[str, str]) -> list[dict]:
+    """Writes `texts` beside the module in a folder, plans it, and returns the changes of its resources.
+
+    Some mistakes hide others, so files with errors are deleted until the rest plans. The plan is saved as `plan`.
+    """
+    write(folder, texts)
+    assert not _errors(_run(folder, "init", "-input=false", "-json"))
+    while errors := _errors(_run(folder, "plan", "-input=false", "-lock=false", "-out=plan", "-json")):
+        failing = {error["range"]["filename"] for error in errors}
+        assert failing <= texts.keys(), errors
+        for path in failing:
+            (folder / path).unlink()
+    return json.loads(_run(folder, "show", "-json", "plan").stdout)["resource_changes"]
+
+
+def applied_resources(folder: Path) -> list[dict]:
+    """Applies the saved plan in a folder, and returns the resources in the state."""
+    assert not _errors(_run(folder, "apply", "-lock=false", "-json", "plan"))
+    return json.loads((folder / "terraform.tfstate").read_text("utf-8"))["resources"]
+
+
 def failing_tests(folder: Path) -> str:
     """Runs the tests of the module in a folder and returns what's printed if one fails."""
     _run(folder, "init", "-input=false", "-backend=false")

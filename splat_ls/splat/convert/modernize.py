@@ -52,8 +52,24 @@ def _first(context: NodeContext, list_: Expression) -> str | None:
             splat = _indexable_splat(context, first)
             fallback = unwrap(second)
             if splat and isinstance(fallback, Tuple) and len(fallback.items) == 1:
-                return f"try({_indexed(splat, '0')}, {context.placed.text_of(fallback.items[0])})"
+                return _with_fallback(splat, fallback.items[0])
     return None
+
+
+def _with_fallback(splat: Splat, fallback: Expression) -> str | None:
+    """Returns `try(x[0].a, fallback)`, unless the result may be a collection.
+
+    `try` makes a whole collection unknown if one member is only known after apply.
+    For example, a plan knows the keys of `x[0].tags`, but not those of `try(x[0].tags, {})` if one tag holds an ID.
+    """
+    context = splat.context
+    element = context.value().each
+    default = context.value(fallback)
+    # An element of unknown type is assumed to be like its fallback: a string for `""`, but anything for null.
+    example = element if element.type.kinds else default
+    if not example.is_primitive or default.is_collection:
+        return None
+    return f"try({_indexed(splat, '0')}, {context.placed.text_of(fallback)})"
 
 
 def _with_own_index(context: NodeContext, list_: Expression) -> str | None:

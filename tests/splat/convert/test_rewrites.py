@@ -19,7 +19,12 @@ resource "terraform_data" "switch" {
 """
 DECLARATIONS = """
 variable "disks" { type = list(object({ size = number })) }
+variable "login" {
+  type      = object({ host = string, password = string })
+  sensitive = true
+}
 locals {
+  db     = var.on ? { host = "db", password = var.login.password } : null
   nested = [for a in [1] : [for b in [2] : { size = b }]]
   first  = local.nested[*].size
 }
@@ -53,6 +58,11 @@ def titles(marked):
         ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")`'),
         ('$0concat(aws_subnet.two[*].id, [""])[0]', 'Convert to `try(aws_subnet.two[0].id, "")`'),
+        ("$0element(module.two[*].id, 0)", "Convert to `module.two[0].id` (only waits for that output)"),
+        ('$0concat(module.two[*].id, [""])[0]', 'Convert to `try(module.two[0].id, "")` (only waits for that output)'),
+        ("local.db[$0*].host", "Convert to a null check (makes the result sensitive)"),
+        ("local.db.$0*.host[0]", "Convert to a null check (makes the result sensitive)"),
+        ("var.login[$0*].host", "Convert to a null check"),
         (
             "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].id : null",
             "Convert to `one(aws_subnet.switch[*].id)`",
@@ -88,6 +98,9 @@ def test_none_for_code_that_fails(marked):
         '$0element(concat(var.untyped, [""]), 0)',
         "$0element(concat(aws_subnet.two[*].id, var.untyped), 0)",
         "$0element(concat(aws_subnet.two[*].id, []), 0)",
+        '$0element(concat(aws_subnet.two[*].tags, [""]), 0)',
+        "$0element(concat(module.two[*].tags, [{}]), 0)",
+        "$0element(concat(module.two[*].tags, [null]), 0)",
         "$0element(module.two.*.ids[0], 0)",
         "$0element(module.two[*].ids[0], 0)",
         "$0element(toset(var.disks)[*].size, 0)",
@@ -98,7 +111,7 @@ def test_none_for_code_that_fails(marked):
         "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[var.number].id : null",
     ],
 )
-def test_an_idiom_stays_if_its_value_could_change(marked):
+def test_an_idiom_stays_if_its_value_could_change_or_become_unknown(marked):
     assert titles(marked) == []
 
 
