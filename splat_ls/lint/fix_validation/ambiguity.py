@@ -51,6 +51,8 @@ def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
     """
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
+    if after.value().each.is_sequence and not before.value().is_sequence:
+        return True  # One instance gives a list too, so `x.ips` may mean `x[0].ips` even where a list is needed.
     return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 

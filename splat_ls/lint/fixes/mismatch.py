@@ -32,12 +32,12 @@ from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.failures.unexpected_failures import would_parse_strings
 from splat_ls.lint.fixes.defaults import null_filter_fix
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, for_update, guess
-from splat_ls.lint.fixes.indexes import index_first
+from splat_ls.lint.fixes.indexes import for_each_element, index_first
 from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
-from splat_ls.lint.fixes.replace import current_syntax, element_name, replace_node, with_replaced
+from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.strings import string_fixes
-from splat_ls.lint.heuristics.nesting import list_items
+from splat_ls.lint.heuristics.nesting import is_nested_by_misplaced_index, list_items
 from splat_ls.lint.heuristics.single_objects import is_assigned_block, is_one_object
 from splat_ls.lint.heuristics.switches import is_switch_iteration
 from splat_ls.lint.heuristics.typos import attribute_names
@@ -46,7 +46,6 @@ from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import binding_iteration, iterations, through_locals, upstream
 from splat_ls.terraform.semantic.readers import whole_sum
-from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import evaluated_splats, plain_splat
 
 
@@ -110,7 +109,7 @@ def _list_fixes(context: NodeContext, expected: Type) -> Iterator[Fix | None]:
         case None if repetition_of(context.placed) is Repetition.COUNT:
             yield for_update(replace_node(context, f"length({context.text})"))
             return
-    if would_parse_strings(context.value(), expected):
+    if would_parse_strings(context.value(), expected) or is_nested_by_misplaced_index(context):
         return
 
     yield from _without_star(context)
@@ -358,14 +357,7 @@ def _call_for_each_element(context: NodeContext) -> Fix | None:
         return None
     call = context.outer.parent
     assert isinstance(call.node, Call)
-    name = element_name(call)
-    source = context.text
-    element = name
-    splat = plain_splat(context)
-    if splat and splat.role is SplatRole.LIST:
-        source = splat.source_code
-        element += splat.each_code
-    fix = replace_node(call, f"[for {name} in {source} : {with_replaced(call, {context.span(): element})}]")
+    fix = replace_node(call, for_each_element(call, context))
     known = signature(call.node.name)
     if known and known.is_total:
         return fix

@@ -126,7 +126,7 @@ def test_applied(code, advice):
         (local("[for i in range(2) : aws_vpc.named[i].id]"), "aws_vpc.named[var.names[i]].id"),
         (local('aws_vpc.named[index(var.names, "a")].id'), 'aws_vpc.named[var.names[index(var.names, "a")]].id'),
         (local('[for name in var.names : "${name} of ${var.names}"]'), 'join(", ", var.names)'),
-        (local("element(aws_vpc.named, 0)"), "[for k in var.names : aws_vpc.named[k]]"),
+        (local("element(aws_vpc.named, 0)"), "aws_vpc.named[element(var.names, 0)]"),
         (instance("count = aws_subnet.a[*].id"), "length(aws_subnet.a[*].id)"),
         (instance("for_each = var.sites", "security_groups = each.value.group"), "each.value.group[*]"),
         (instance("for_each = var.sites", "security_groups = each.value.name"), "[each.value.name]"),

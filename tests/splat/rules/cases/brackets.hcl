@@ -216,3 +216,14 @@ variable "groups" { default = ["a"] }
 resource "aws_instance" "this" { security_groups = [var.groups] }
 #>                                                 ^^^^^^^^^^^^ warning bracketed-splat: With the default of `var.groups`, the brackets create a list of lists
 #> manual: Use `var.groups` (without the brackets)
+
+### A list of several lines keeps its lines
+resource "aws_instance" "this" {
+  vpc_security_group_ids = [
+#>                         ^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `flatten([terraform_data.three[*].id, terraform_data.maybe[*].id, "sg-1"])`
+    terraform_data.three[*].id,
+    terraform_data.maybe[*].id,
+    "sg-1",
+  ]
+}

@@ -2,7 +2,7 @@
 resource "terraform_data" "copy" { for_each = terraform_data.named }
 locals { a = element(terraform_data.copy[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.copy` uses `for_each`, so it's a map, not a list
-#> update: Use `[for k in var.names : terraform_data.copy[k].id]` (keeps the order)
+#> update: Use `terraform_data.copy[element(var.names, 0)].id` for the whole call (keeps the order)
 #> manual: Use `values(terraform_data.copy)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.copy : o.id]` (sorted by key)
 
@@ -43,7 +43,7 @@ output "a" { value = [for host in var.names : terraform_data.host[*].input[host]
 ### Code that relies on positions
 output "a" { value = terraform_data.named.*.id[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> update: Use `[for k in var.names : terraform_data.named[k].id][0]` (keeps the order)
+#> update: Use `terraform_data.named[var.names[0]].id` (keeps the order)
 #> manual: Use `(values(terraform_data.named)[*].id)[0]` (sorted by key)
 #> manual: Use `[for o in terraform_data.named : o.id][0]` (sorted by key)
 
@@ -105,7 +105,7 @@ locals { a = terraform_data.some[0].id }
 resource "terraform_data" "host" { for_each = { for host in var.hosts : host.name => host } }
 locals { a = element(terraform_data.host[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
-#> update: Use `[for host in var.hosts : terraform_data.host[host.name].id]` (keeps the order)
+#> update: Use `terraform_data.host[element(var.hosts, 0).name].id` for the whole call (keeps the order)
 #> manual: Use `values(terraform_data.host)[*].id` (sorted by key)
 #> manual: Use `[for o in terraform_data.host : o.id]` (sorted by key)
 

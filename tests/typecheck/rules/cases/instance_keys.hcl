@@ -87,14 +87,14 @@ resource "aws_instance" "this" {
   for_each = var.sites
   ami      = terraform_data.site[0].id
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it has no `[0]`
-#> manual: Use `terraform_data.site[each.key].id`
+#> guess: Use `terraform_data.site[each.key].id` (the matching instance)
 }
 
 resource "aws_instance" "this" {
   for_each = terraform_data.sorted
   ami      = terraform_data.sorted["uk"].id
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.sorted` has no instance `["uk"]`
-#> manual: Use `terraform_data.sorted[each.key].id`
+#> guess: Use `terraform_data.sorted[each.key].id` (the matching instance)
 #> guess: Use `terraform_data.sorted["eu"].id` (only this instance)
 #> guess: Use `terraform_data.sorted["us"].id` (only this instance)
 }

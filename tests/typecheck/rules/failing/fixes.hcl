@@ -51,7 +51,7 @@ output "ids" {
 ### A missing splat's fix keeps all elements
 locals {
   hosts = [{ nics = [{ ip = "a" }, { ip = "b" }] }]
-  ips   = join(",", local.hosts[*].nics.ip) # becomes join(",", flatten(local.hosts[*].nics[*].ip))
+  ips   = join(",", local.hosts[*].nics.ip) # advised join(",", flatten(local.hosts[*].nics[*].ip))
 }
 
 ### Each instance reads its counterpart by key
