@@ -1,0 +1,187 @@
+### Either of two indexes may be meant for the list
+resource "terraform_data" "a" {
+  count = length(var.teams)
+  input = var.teams[*].users[count.index][0]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `users[count.index]`, not to the list
+#> manual: Use `var.teams[count.index].users[0]`
+#> guess: Use `var.teams[0].users[count.index]` (moves a later index)
+}
+
+resource "terraform_data" "a" {
+  count = length(var.teams)
+  input = var.teams[*].users[0][count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[count.index]` applies to each `users[0]`, not to the list
+#> manual: Use `var.teams[count.index].users[0]`
+#> guess: Use `var.teams[0].users[count.index]` (moves the first index)
+}
+
+locals { a = var.teams[*].users[0][var.size] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[var.size]` applies to each `users[0]`, not to the list
+#> guess: Use `var.teams[0].users[var.size]` (moves the first index)
+#> guess: Use `var.teams[var.size].users[0]` (moves a later index)
+
+locals { a = var.teams[*].users[1][0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `users[1]`, not to the list
+#> guess: Use `var.teams[1].users[0]` (moves the first index)
+#> guess: Use `var.teams[0].users[1]` (moves a later index)
+
+locals { a = var.hosts[*].nics[var.size][0].ip }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `nics[var.size]`, not to the list
+#> manual: Use `var.hosts[var.size].nics[0].ip`
+#> guess: Use `var.hosts[0].nics[var.size].ip` (moves a later index)
+
+### An earlier index that only fits its attribute leaves one reading
+locals { a = var.hosts[*].nics[0].ip[var.size] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[var.size]` applies to each `nics[0].ip`, not to the list
+#> unsafe: Use `var.hosts[var.size].nics[0].ip`
+#> unsafe: Use `(var.hosts[*].nics[0].ip)[var.size]`
+
+locals { a = var.host[*].name[0] }
+#>           ^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
+#> unsafe: Use `(var.host[*].name)[0]`
+#> manual: Use `one(var.host[*].name)`
+
+### An earlier index is meant for the list, and a key fails
+locals { a = values(var.sites)[*].tags[var.size]["Team"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `tags[var.size]` is a string, so it has no `Team`
+#> manual: Use `values(var.sites)[var.size].tags["Team"]`
+
+variable "nested" { type = list(object({ limits = map(map(string)) })) }
+locals { a = var.nested[*].limits[var.size].cpu[var.name] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[var.name]` applies to each `limits[var.size].cpu`, not to the list
+#> manual: Use `var.nested[var.size].limits.cpu[var.name]`
+#> guess: Use `var.nested[var.name].limits[var.size].cpu` (moves a later index)
+
+### A second splat wraps the result of a misplaced index
+locals { a = join(",", var.teams[*].users[var.size][*]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+
+locals {
+  users = var.teams[*].users[0][*]
+  a     = join(",", local.users)
+#>                  ^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+}
+
+locals { a = [for nic in var.hosts[*].nics[0][*] : nic.ip] }
+#>                                                 ^^^^^^ warning missing-splat: `nic` is a list, so it has no `ip`
+
+locals { a = contains(var.teams[*].users[0][*], "ann") }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+
+resource "terraform_data" "a" { for_each = toset(var.teams[*].users[0][*]) }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+
+### A second splat of a list needs flatten
+locals { a = join(",", var.teams[*].users[*]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(var.teams[*].users[*])`
+
+variable "racks" { type = list(object({ rows = list(list(string)) })) }
+locals { a = join(",", var.racks[*].rows[0][*]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(var.racks[*].rows[0][*])`
+
+### Another argument reads another element
+resource "terraform_data" "a" {
+  count            = length(var.hosts)
+  triggers_replace = var.hosts[0].port
+  input            = upper(var.hosts.name)
+#>                         ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> manual: Use `var.hosts[count.index].name`
+#> manual: Use `var.hosts[0].name`
+}
+
+resource "terraform_data" "a" {
+  count            = length(var.hosts)
+  triggers_replace = var.hosts[count.index].port
+  input            = upper(var.hosts.name)
+#>                         ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
+#> unsafe: Use `var.hosts[count.index].name`
+#> guess: Use `var.hosts[0].name` (only the first)
+}
+
+### The lists of all elements, or the reader's own
+resource "terraform_data" "a" {
+  count = length(var.teams)
+  input = flatten(var.teams.users)
+#>                ^^^^^^^^^^^^^^^ error missing-splat: `var.teams` is a list, so it has no `users`
+#> manual: Use `var.teams[count.index].users`
+#> manual: Use `var.teams[*].users`
+#> guess: Use `var.teams[0].users` (only the first)
+}
+
+locals { a = element(var.teams.users, 1) }
+#>                   ^^^^^^^^^^^^^^^ error missing-splat: `var.teams` is a list, so it has no `users`
+#> update: Use `var.teams[*].users`
+#> guess: Use `var.teams[0].users` (only the first)
+
+### A position isn't a key
+resource "terraform_data" "a" {
+  for_each = { for i, name in var.names : i => name }
+  input    = terraform_data.named.*.id[each.key]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `terraform_data.named[var.names[each.key]].id` (keeps the order)
+#> manual: Use `(values(terraform_data.named)[*].id)[each.key]` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id][each.key]` (sorted by key)
+}
+
+resource "terraform_data" "a" {
+  for_each = { for i, name in var.names : i => name }
+  input    = element(terraform_data.named[*].id, each.key)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `terraform_data.named[element(var.names, each.key)].id` for the whole call (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+}
+
+resource "terraform_data" "numbered" { for_each = { for i, name in var.names : i => name } }
+resource "terraform_data" "a" {
+  for_each = { for n, name in var.names : n => name }
+  input    = terraform_data.numbered.*.id[each.key]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.numbered` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `terraform_data.numbered[each.key].id`
+}
+
+### A computed key may not be one of the map's
+locals { a = terraform_data.named[*].id[var.name] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `terraform_data.named[var.name].id`
+
+### `element` takes no name, with or without `values`
+resource "terraform_data" "a" {
+  for_each = var.tags
+  input    = element(terraform_data.named[*].id, each.key)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> guess: Use `terraform_data.named[each.key].id` (if the keys match)
+}
+
+### A map of lists inside its own loop
+variable "groups" { type = map(list(object({ name = string }))) }
+resource "terraform_data" "a" {
+  for_each = var.groups
+  input    = var.groups[*].name
+#>           ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is a map, not a list
+#> manual: Use `each.value[*].name`
+#> manual: Use `flatten(values(var.groups))[*].name`
+}
+
+variable "groups" { type = map(list(object({ name = string }))) }
+locals {
+  a = { for group, people in var.groups : group => var.groups[*].name }
+#>                                                 ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is a map, not a list
+#> manual: Use `people[*].name`
+#> manual: Use `flatten(values(var.groups))[*].name`
+  b = zipmap(keys(var.groups), var.groups[*].name)
+#>                             ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is a map, not a list
+}
+
+### A splat that guards against a null map
+variable "rules" {
+  type    = map(list(object({ port = number })))
+  default = null
+}
+locals {
+  a = [for rule in flatten(var.rules[*].ingress) : rule.port]
+  b = var.rules[*].prot
+#>    ^^^^^^^^^^^^^^^^^ warning map-splat: `var.rules` is a map, not a list
+}

@@ -1,0 +1,139 @@
+### A position isn't a key
+resource "terraform_data" "a" {
+  for_each = { for i, name in var.names : i => name }
+  input    = upper(terraform_data.named.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> guess: Use `terraform_data.named[each.key].id` (if the keys match)
+}
+
+resource "terraform_data" "numbered" { for_each = { for n, name in concat(var.names, ["a"]) : n => name } }
+locals { a = [for name in concat(var.names, ["a"]) : upper(terraform_data.numbered.id)] }
+#>                                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.numbered` uses `for_each`, so it needs a key
+
+### Two blocks with the same positions
+resource "terraform_data" "numbered" { for_each = { for i, name in var.names : i => name } }
+resource "terraform_data" "a" {
+  for_each = { for i, name in var.names : i => upper(name) }
+  input    = upper(terraform_data.numbered.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.numbered` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.numbered[each.key].id`
+}
+
+### Another argument reads another instance
+resource "terraform_data" "a" {
+  count            = 3
+  triggers_replace = terraform_data.three[0].id
+  input            = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> manual: Use `terraform_data.three[0].id`
+}
+
+### Another argument has the same wrong index
+resource "terraform_data" "a" {
+  triggers_replace = [for i, name in var.names : terraform_data.named[i].id]
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.named[name].id`
+#> update: Use `terraform_data.named[var.names[i]].id`
+  input            = [for i, name in var.names : terraform_data.named[i].output]
+#>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.named[name].output`
+#> update: Use `terraform_data.named[var.names[i]].output`
+}
+
+### A shifted index, or another loop's, isn't the reader's own
+locals { a = [for i, name in var.names : terraform_data.named[(i + 1) % 2].id] }
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> update: Use `terraform_data.named[var.names[(i + 1) % 2]].id`
+#> guess: Use `terraform_data.named[name].id` (the matching instance)
+
+resource "terraform_data" "a" {
+  for_each = toset(var.names)
+  input    = [for i in range(2) : terraform_data.named[i].id]
+#>                                ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> update: Use `terraform_data.named[var.names[i]].id`
+#> guess: Use `terraform_data.named[each.key].id` (the matching instance)
+}
+
+### A named key isn't the reader's own position
+resource "terraform_data" "a" {
+  count = 3
+  input = terraform_data.three["web"].id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it has no `["web"]`
+#> guess: Use `terraform_data.three[count.index].id` (the matching instance)
+}
+
+### One instance has a list too
+resource "terraform_data" "lists" {
+  count = 2
+  input = { ips = ["a", "b"] }
+}
+locals {
+  a = length(terraform_data.lists.input.ips[*])
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
+#> guess: Use `terraform_data.lists[*].input.ips` (all instances)
+#> guess: Use `terraform_data.lists[0].input.ips[*]` (only the first)
+  b = length(terraform_data.lists.input.ips)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
+#> guess: Use `terraform_data.lists[*].input.ips` (all instances)
+#> guess: Use `terraform_data.lists[0].input.ips` (only the first)
+  c = element(terraform_data.lists.input.ips, 1)
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
+#> update: Use `terraform_data.lists[*].input.ips`
+#> guess: Use `terraform_data.lists[0].input.ips` (only the first)
+}
+
+### A trailing splat after a string is probably misplaced
+locals { a = join(",", terraform_data.three.id[*]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[*].id`
+#> guess: Use `terraform_data.three[0].id[*]` (only the first)
+
+### each may be left from a for_each
+resource "terraform_data" "a" {
+  count = length(var.teams)
+  input = [for host in var.hosts : each.value.name]
+#>                                 ^^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+#> guess: Use `host.name` (from the inner loop)
+}
+
+resource "terraform_data" "a" {
+  count = var.on ? 1 : 0
+  input = [for host in var.hosts : each.value.name]
+#>                                 ^^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+#> manual: Use `host.name`
+}
+
+### A test for each element
+locals {
+  a = alltrue(var.hosts[*].port > 0)
+#>            ^^^^^^^^^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
+#> manual: Use `[for o in var.hosts : o.port > 0]` for the whole expression
+  b = anytrue(var.hosts[*].name == "web")
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `anytrue` takes a list, not a bool
+#> manual: Use `[for o in var.hosts : o.name == "web"]`
+  c = alltrue([var.hosts[*].name != ""])
+#>             ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+#> manual: Use `[for o in var.hosts : o.name != ""]` for the whole list
+  d = alltrue([0 < var.ports])
+#>                 ^^^^^^^^^ error type-mismatch: `<` takes a number, not a list
+#> manual: Use `[for o in var.ports : 0 < o]` for the whole list
+}
+
+variable "checks" { type = list(object({ failed = bool })) }
+locals { a = alltrue(!var.checks[*].failed) }
+#>                    ^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `!` takes a bool, not a list
+#> manual: Use `[for o in var.checks : !o.failed]` for the whole expression
+
+### No test for each element
+locals {
+  a = alltrue(var.size > 0)
+#>            ^^^^^^^^^^^^ error type-mismatch: `alltrue` takes a list, not a bool
+#> guess: Use `[var.size > 0]` (a list of one)
+  b = alltrue([var.hosts[*].port > 0, var.on])
+#>             ^^^^^^^^^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
+#> guess: Use `var.hosts[0].port` (only the first)
+  c = var.hosts[*].name > 0
+#>    ^^^^^^^^^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
+#> manual: Use `length(var.hosts[*].name)`
+}
