@@ -1,6 +1,7 @@
 """Comments that silence findings.
 
-- `# splat-ls: ignore` silences all rules on its line. If the comment stands alone, it applies to the next line instead.
+- `# splat-ls: ignore` silences all rules on its line. If the comment stands alone, it applies to the next line.
+  Several such comments can stand above one line.
 - `# splat-ls: ignore[code, …]` only silences the listed rules. The brackets are optional.
 - `# splat-ls: ignore-file` is like `ignore`, but applies to the whole file.
 - `# tflint-ignore: terraform_deprecated_index` silences the rules about legacy syntax, such as `.*`.
@@ -11,6 +12,7 @@ A comment may have other text before and after the command.
 from __future__ import annotations
 
 import re
+from bisect import bisect_right
 from collections.abc import Collection, Iterator
 from functools import cached_property
 from itertools import takewhile
@@ -19,6 +21,7 @@ from typing import Final
 from splat_ls.base.document import Document
 from splat_ls.base.record import Record
 from splat_ls.base.span import Offset, Span
+from splat_ls.hcl.syntax.lexer import Token, lex
 from splat_ls.lint.runner.deprecations import current_code, did_you_mean
 
 _MARK: Final = re.compile(
@@ -37,8 +40,8 @@ class _Comment(Record):
     """An ignore comment."""
 
     offset: Offset
-    line: int | None
-    """The line that's silenced, or None for the whole file."""
+    lines: range | None
+    """The lines that are silenced, or None for the whole file."""
     codes: tuple[str, ...]
     """The rules that are silenced. Empty means all rules."""
 
@@ -60,18 +63,31 @@ class Suppressions:
 
     def hides(self, code: str, offsets: Collection[Offset]) -> bool:
         """Returns whether a comment silences a rule in the whole file, or on a line with one of `offsets`."""
-        return not self.is_empty and (self.hides_line(code, offsets) or self._names(code, lines={None}))
+        return not self.is_empty and (self.hides_line(code, offsets) or None in self._silenced(code))
 
     def hides_line(self, code: str, offsets: Collection[Offset]) -> bool:
-        return self._names(code, lines={self._document.line_at(offset) for offset in offsets})
+        lines = {self._document.line_at(offset) for offset in offsets}
+        return any(not lines.isdisjoint(silenced) for silenced in self._silenced(code) if silenced)
 
-    def _names(self, code: str, lines: Collection[int | None]) -> bool:
-        return any(comment.line in lines and (not comment.codes or code in comment.codes) for comment in self._comments)
+    def _silenced(self, code: str) -> list[range | None]:
+        """Returns the `lines` of each comment that applies to a rule."""
+        return [comment.lines for comment in self._comments if not comment.codes or code in comment.codes]
 
     def covers(self, span: Span) -> bool:
         """Returns whether a comment silences any rule on one of a span's lines."""
         lines = range(self._document.line_at(span.start), self._document.line_at(span.end) + 1)
-        return any(comment.line is None or comment.line in lines for comment in self._comments)
+        return any(comment.lines is None or any(line in lines for line in comment.lines) for comment in self._comments)
+
+    @cached_property
+    def comment_lines(self) -> set[int]:
+        """The lines on which an ignore comment stands alone. That includes tflint's comments for any of its rules."""
+        lines = set()
+        for mark in self._marks:
+            line = self._document.line_at(mark.start())
+            before = mark.string[self._document.line_span(line).start : self._comment_start(mark.start())]
+            if not before.strip(" \t\ufeff"):
+                lines.add(line)
+        return lines
 
     def mistakes(self) -> Iterator[tuple[Offset, str]]:
         """Yields `(offset, message)` for each unknown command or rule code in a comment."""
@@ -111,12 +127,11 @@ class Suppressions:
             return None
         if is_for_file:
             return _Comment(mark.start(), None, codes)
-        line = self._document.line_at(mark.start())
-        start = self._document.line_span(line).start
-        is_alone = not mark.string[start : self._comment_start(mark.start())].strip(" \t\ufeff")
-        if is_alone:
-            line += 1
-        return _Comment(mark.start(), line, codes)
+        # Also silence the lines that start with a comment, because code can follow: `/* old */ a = x.*.id`.
+        first = last = self._document.line_at(mark.start())
+        while last in self.comment_lines:
+            last += 1
+        return _Comment(mark.start(), range(first, last + 1), codes)
 
     def _listed(self, mark: re.Match[str]) -> tuple[str, ...]:
         """Returns the rule codes after `ignore` or `ignore-file`.
@@ -134,5 +149,13 @@ class Suppressions:
         line = self._document.line_span(self._document.line_at(offset)).start
         if (found := _COMMENT.match(text, line, offset)) is not None:
             return found.start("start")
-        continues_block_comment = text.rfind("/*", 0, line) > text.rfind("*/", 0, line)
-        return line if continues_block_comment else None
+        # Fall back on the lexer, which is slower, because `_COMMENT` only sees one line and no interpolations.
+        # For example, `_COMMENT` takes the quote in `x.*.id)}" # …` for the start of a string.
+        # The lexer skips comments, so `offset` is in a comment if no token covers `offset`.
+        count = bisect_right(self._tokens, offset, key=lambda token: token.start)
+        end_of_code = self._tokens[count - 1].end if count else 0
+        return max(end_of_code, line) if end_of_code <= offset else None
+
+    @cached_property
+    def _tokens(self) -> list[Token]:
+        return list(lex(self._document.text, lenient=True))

@@ -47,3 +47,20 @@ def test_a_comment_on_a_later_line_leaves_a_fix_safe():
     text = "locals {\n  a = (var.a\n    .0) # splat-ls: ignore\n}\n"
     ((_, finding),) = findings_of({"main.tf": text})
     assert finding.safe_fix
+
+
+@pytest.mark.parametrize(
+    ("above", "left"),
+    [
+        ("# splat-ls: ignore[legacy-splat]\n# splat-ls: ignore[legacy-index]", []),
+        ("# tflint-ignore: terraform_deprecated_index\n# splat-ls: ignore[map-splat]", []),
+        ("/* Why:\n   splat-ls: ignore[legacy-splat] */\n# splat-ls: ignore[legacy-index]", []),
+        ("# splat-ls: ignore[legacy-splat]\n\n# splat-ls: ignore[legacy-index]", ["legacy-splat"]),
+        ("# splat-ls: ignore[legacy-splat]\nb = 1 # splat-ls: ignore", ["legacy-splat", "legacy-index"]),
+        ('arn = "bucket/*"\nb = "splat-ls: ignore"', ["legacy-splat", "legacy-index"]),
+        ('b = "${upper(\n"a")} splat-ls: ignore-file"', ["legacy-splat", "legacy-index"]),
+    ],
+)
+def test_comments_above_a_line(above, left):
+    found = findings_of({"main.tf": f"locals {{\n{above}\na = [var.a.*.id, var.b.0]\n}}\n"})
+    assert [finding.code for _, finding in found] == left
