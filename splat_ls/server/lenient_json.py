@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import Enum
 from functools import cache
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from lsprotocol import types
 from pygls.protocol import default_converter
@@ -13,6 +13,9 @@ if TYPE_CHECKING:
     from cattrs import Converter
 
 T = TypeVar("T")
+
+_MAX_POSITION: Final = 2**31 - 1
+"""The highest line or column that LSP allows (specification, "uinteger")."""
 
 
 class _ReceivedDiagnostic(types.Diagnostic):
@@ -31,8 +34,8 @@ def lenient_converter() -> Converter:
     without_hooks = converter.copy()
 
     def diagnostic(value: dict[str, object], _: object) -> types.Diagnostic:
-        """Only reads the range. Editors send back other servers' diagnostics, whose other fields may be invalid."""
-        received = _ReceivedDiagnostic(converter.structure(value["range"], types.Range), message="")
+        """Only reads the range. Editors send back other servers' diagnostics, whose fields may be invalid."""
+        received = _ReceivedDiagnostic(_range(value.get("range")), message="")
         received.json = value
         return received
 
@@ -58,6 +61,18 @@ def lenient_converter() -> Converter:
         if isinstance(lsp_type, type) and issubclass(lsp_type, Enum):
             converter.register_structure_hook(lsp_type, _member_or_value)
     return converter
+
+
+def _range(value: object) -> types.Range:
+    """Reads the range of a diagnostic. An invalid range, such as one on line -1, is moved to the end of the file."""
+    match value:
+        case {
+            "start": {"line": int(line), "character": int(column)},
+            "end": {"line": int(end_line), "character": int(end_column)},
+        } if all(0 <= number <= _MAX_POSITION for number in (line, column, end_line, end_column)):
+            return types.Range(types.Position(line, column), types.Position(end_line, end_column))
+    end = types.Position(_MAX_POSITION, 0)
+    return types.Range(end, end)
 
 
 def _member_or_value(value: object, enumeration: type[Enum]) -> object:
