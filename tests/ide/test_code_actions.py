@@ -97,6 +97,62 @@ def test_the_ignore_comment_for_a_heredoc_goes_above_it(tmp_path, newline):
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "locals {\n  a = [var.hosts.*.name, var.hosts.0]\n}\n",
+        'locals {\n  a = <<EOT\n${join(",", var.hosts.*.name)}\n${var.hosts.0.name}\nEOT\n}\n',
+        'locals {\n  a = "${join(",",\n    var.hosts.*.name)}"\n}\n',
+        'locals {\n  arn = "bucket/*"\n  a = "${join(",",\n    var.hosts.*.name)}"\n}\n',
+        'locals {\n  a = "${join(",", concat(var.hosts.*.name,\n    ["a"]))}"\n}\n',
+        'locals {\n  a = "[\\"${join("\\",\\"", var.hosts.*.name)}\\"]"\n}\n',
+        "locals {\n  /* old */ a = var.hosts.*.name\n}\n",
+        "locals {\n  a = var.hosts.*.name /* one\n  two */\n}\n",
+        'locals { a = join("<<", var.hosts.*.name) }\n',
+        '\ufefflocals { a = join("<<", var.hosts.*.name) }\n',
+    ],
+)
+def test_each_ignore_action_hides_its_finding_and_brings_none_back(tmp_path, text):
+    editor = Editor(tmp_path)
+    editor.open("variables.tf", HOSTS)
+    file = editor.open("main.tf", text)
+    codes = file.codes
+    assert codes
+    while codes:
+        (action,) = [
+            action
+            for action in file.actions(file.span(file.findings[0]["range"]).start)
+            if action["title"].startswith("Ignore")
+        ]
+        file.edit((0, len(file.text), file.after(action)))
+        codes = codes[1:]
+        assert file.codes == codes
+
+
+def test_an_ignore_comment_stays_above_one_for_tflint(tmp_path):
+    """tflint only reads the line directly above the code."""
+    tflint = "  # tflint-ignore: terraform_unused_declarations\n"
+    text = f'locals {{\n{tflint}  a = <<EOT\n${{join(",", var.hosts.*.name)}}\nEOT\n}}\n'
+    file = Editor(tmp_path).open("main.tf", text)
+    (action,) = [action for action in file.actions(text.index("*")) if action["title"].startswith("Ignore")]
+    file.edit((0, len(text), file.after(action)))
+    assert file.text == text.replace(tflint, f"  # splat-ls: ignore[legacy-splat]\n{tflint}")
+    assert file.codes == []
+
+
+def test_beside_several_findings_the_menu_serves_them_all(tmp_path):
+    text = HOSTS + "locals { a = [var.hosts.*.name, var.hosts.*.ips, var.hosts[*].nmae] }\n"
+    file = Editor(tmp_path).open("main.tf", text)
+    assert [action["title"] for action in file.actions(text.index("a = ["), diagnostics=file.findings)] == [
+        "Use `var.hosts[*].name`",
+        "Replace all 2 legacy splats in this file",
+        "Use `var.hosts[*].ips`",
+        "Use `var.hosts[*].name`",
+        "Ignore `legacy-splat` on this line",
+        "Convert to a `for` expression",
+    ]
+
+
+@pytest.mark.parametrize(
     ("outputs", "preferred"),
     [
         (["[for row in local.rows : row.ip]"], ["Use `flatten(…)` where `local.rows` is defined"]),

@@ -49,6 +49,17 @@ def test_related_information(tmp_path, is_supported):
     assert ("relatedInformation" in finding) == is_supported
 
 
+@pytest.mark.parametrize(
+    ("is_supported", "link"),
+    [(True, {"href": "https://developer.hashicorp.com/terraform/language/expressions/splat"}), (False, None)],
+)
+def test_links_to_the_manual(tmp_path, is_supported, link):
+    editor = Editor(tmp_path, text_document={"publishDiagnostics": {"codeDescriptionSupport": is_supported}})
+    file = editor.open("main.tf", OLD)
+    assert [finding.get("codeDescription") for finding in file.findings] == [link]
+    assert file.actions(STAR)[0]["diagnostics"] == file.findings
+
+
 def test_unknown_enumeration_values_are_ignored(tmp_path):
     editor = Editor(tmp_path, text_document={"hover": {"contentFormat": ["html", "plaintext"]}})
     file = editor.open("main.tf", "locals { a = var.m.*.a }")
