@@ -86,7 +86,7 @@ async def test_the_values_of_a_map(write):
     splat = write("values(var.users)[*].id")
     assert await splat.diagnostics() == []
     assert await splat.hover() == [
-        "The values of the map, in the order of its keys. The code below is the whole splat as a `for`",
+        "The values of the map, in the order of its keys. Below is the whole splat",
         "[for o in var.users : o.id]",
     ]
 

@@ -20,7 +20,6 @@ from splat_ls.hcl.syntax.nodes import (
     Tuple,
     Unary,
     Variable,
-    has_splat,
     is_scalar,
     key_name,
     unwrap,
@@ -28,6 +27,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import equivalent_steps, one_line
 from splat_ls.hcl.value.convert import Fit, fit
 from splat_ls.hcl.value.display import Detail
+from splat_ls.hcl.value.equality import quoted
 from splat_ls.hcl.value.failure import ExpectedBy, FailureKind
 from splat_ls.hcl.value.guard import GuardKind
 from splat_ls.hcl.value.type import UNTYPED, Kind, Type
@@ -107,7 +107,7 @@ def _describe_operation(site: FailureSite) -> str:
             return f"`{name}` {_WRONG_VALUES.get(name, 'fails for this value')}"
         case _, For():
             return "Several elements have the same key"
-        case _ if has_splat(node):
+        case _ if site.has_mixed_results:
             return "The results have different types"
     return f"{operand} has no result"
 
@@ -170,7 +170,9 @@ def _describe_step(site: FailureSite) -> str:
     failure = site.failure
     node, at = site.position
     step_code = site.name or equivalent_steps(node, site.context.source_text, at, at + 1)
-    step = as_code(step_code)
+    # Quote a key with a space, which is easy to miss. Unquoted, `vpc[" cidr"]` would give "`vpc` has no `cidr`".
+    has_space = site.name and any(map(str.isspace, site.name))
+    step = as_code(quoted(step_code) if has_space else step_code)
     path = _path_before_step(site)
     subject = as_code(path) if path else None
 

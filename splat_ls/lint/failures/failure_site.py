@@ -14,6 +14,7 @@ from splat_ls.hcl.syntax.nodes import (
     Step,
     Traversal,
     children,
+    has_splat,
     step_name,
     unwrap,
 )
@@ -76,6 +77,11 @@ class FailureSite(Record):
             if splat.site.marker < at < splat.site.each_end:
                 return splat
         return None
+
+    @property
+    def has_mixed_results(self) -> bool:
+        """Whether a splat fails as a whole, because its results differ in type."""
+        return self.failure.kind is FailureKind.VALUE and self.step is None and has_splat(self.failure.node)
 
     @property
     def name(self) -> str | None:

@@ -10,15 +10,15 @@ from tests.support.editor import Editor
 from tests.support.hovers import SENTENCES_TF, explained, said, sentences_in
 
 SENTENCES = """
-terraform_data.some[*].id[0]             # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
-terraform_data.web[*].input.name         # Fails: `input` is null
+terraform_data.some[*].id[0]             # Fails: `[0]` applies to each `id`, not to the list. It means:
+terraform_data.web[*].input.name         # Fails: `input` is null. It means:
 terraform_data.keyed[*].id               # Fails: `terraform_data.keyed` is a map. Probably meant:
 terraform_data.keyed[*]                  # A list with the whole map in it. Probably meant:
-local.holes[*].id                        # Fails: an element has no `id`
+local.holes[*].id                        # Fails: an element has no `id`. It means:
 local.ports[*].port                      # Fails: `local.ports` is an object. Probably meant:
-var.hosts[*].nope                        # Fails: the elements have no `nope`
+var.hosts[*].nope                        # Fails: the elements have no `nope`. It means:
 var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
-local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. Probably meant:
+local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. It means:
 local.pair.*.id[2]                       # Fails: `local.pair.*.id` has no `[2]`. It means:
 concat(var.users[*], [])                 # A list with the whole map in it, or an empty list if it's null
 
@@ -30,8 +30,8 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 
 aws_instance.web[*].privat_ip            # Fails: the elements have no `privat_ip`. Probably meant:
 var.hosts[*].nics.ip                     # Fails: `nics` is a list, so it has no `ip`. Probably meant:
-try(local.holes[*].id, [])               # An element has no `id`
-false ? var.hosts[*].nmae : []           # The elements have no `nmae`
+try(local.holes[*].id, [])               # An element has no `id`. It means:
+false ? var.hosts[*].nmae : []           # The elements have no `nmae`. It means:
 
 join("", terraform_data.switch[*].id)    # The only element, or an empty string if there's none
 join("", terraform_data.web[*].id)       # All elements in one string, with nothing between them
@@ -219,7 +219,7 @@ def test_probably_meant_keeps_the_order_like_the_fix():
 
 
 def test_code_in_a_message_stays_text():
-    assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: the elements have no ``a`![x](y)`b``"
+    assert said('local.pair[*]["a`![x](y)`b"]', 1) == "Fails: the elements have no ``a`![x](y)`b``. It means:"
 
 
 def test_values_of_a_block_shows_the_loop_of_its_splat():

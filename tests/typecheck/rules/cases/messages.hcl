@@ -184,6 +184,10 @@ locals { a = { for port in [80, 443] : "port" => port } }
 locals { a = tolist([{ disk = { size = 1 } }, { disk = false ? { size = 0 } : null }])[*].disk[*].size }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
 
+locals { a = { cidr = "10.0.0.0/8" }[" cidr"] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ cidr = "10.0.0.0/8" }` has no `" cidr"`
+#> unsafe: Use `{ cidr = "10.0.0.0/8" }["cidr"]`
+
 locals { a = 0 / 0 }
 #>           ^^^^^ error type-mismatch: `0 / 0` has no result
 
