@@ -31,7 +31,7 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.failures.unexpected_failures import would_parse_strings
 from splat_ls.lint.fixes.defaults import null_filter_fix
-from splat_ls.lint.fixes.fix import Fix, as_unsafe, for_update, guess
+from splat_ls.lint.fixes.fix import Fix, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.indexes import for_each_element, index_first
 from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
@@ -210,7 +210,9 @@ def _as_list(context: NodeContext) -> Iterator[Fix | None]:
         return
     if value.is_map and not is_one_object(value):
         # Convert a map to the list of its values, as in `values(var.subnets)`.
-        yield from list_fixes(context, context.expression, steps="")
+        # Only a block's instances have one reading. For `join(",", var.tags)`, the keys may be meant as well.
+        fixes = list_fixes(context, context.expression, steps="")
+        yield from fixes if value.is_instance_map else map(manual, fixes)
         return
     # The remaining fix wraps the value in a list. First, rule out the cases in which that isn't meant.
     if is_assigned_block(context):

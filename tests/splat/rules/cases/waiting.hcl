@@ -15,8 +15,8 @@ locals {
   c = module.net.*.ips[0]
 #>    ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `(module.net[*].ips)[0]`
-#> manual: Use `module.net[0].ips` (only waits for that output)
 #> manual: Use `module.net[*].ips[0]` (for each element)
+#> manual: Use `module.net[0].ips` (only waits for that output)
   d = module.net.*[0]["id"]
 #>    ^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(module.net[*])[0]["id"]`
@@ -60,8 +60,8 @@ locals {
 #> manual: Use `[module.net.id]` (only waits for that output)
   b = module.net.*.id[0]
 #>    ^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
-#> manual: Use `module.net.id` (only waits for that output)
 #> safe: Use `(module.net[*].id)[0]`
+#> manual: Use `module.net.id` (only waits for that output)
   c = element(module.net[*], 0).id
 #>            ^^^^^^^^^^^^^ hint single-value-splat: `module.net` is a single module
 #> manual: Use `module.net` for the whole call (only waits for that output)
@@ -90,5 +90,25 @@ output "first" { value = module.net.*.id[0] }
 #> update: Use `[for k in ["us", "eu"] : module.net[k].id][0]` (keeps the order)
 #> manual: Use `(values(module.net)[*].id)[0]` (sorted by key)
 #> manual: Use `[for o in module.net : o.id][0]` (sorted by key)
+#- net/main.tf
+output "id" { value = "a" }
+
+### A module that's switched on or off
+module "net" {
+  source = "./net"
+  count  = var.on ? 1 : 0
+}
+locals {
+  a = upper(module.net[*].id)
+#>          ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#> unsafe: Use `one(module.net[*].id)`
+#> manual: Use `module.net[0].id` (only waits for that output)
+#> manual: Use `[for o in module.net : upper(o.id)]` for the whole call
+  b = try(upper(module.net[*].id), "none")
+#>              ^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
+#> manual: Use `module.net[0].id` (only waits for that output)
+#> update: Use `one(module.net[*].id)`
+#> manual: Use `[for o in module.net : upper(o.id)]` for the whole call
+}
 #- net/main.tf
 output "id" { value = "a" }

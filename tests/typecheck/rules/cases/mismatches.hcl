@@ -34,7 +34,7 @@ locals { a = element(terraform_data.sorted, 0) }
 
 locals { a = element({ for name in var.names : name => 1 }, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not a map
-#> unsafe: Use `values({ for name in var.names : name => 1 })`
+#> manual: Use `values({ for name in var.names : name => 1 })`
 
 locals { a = element(merge(var.host, { up = true }), 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `element` takes a list, not a map

@@ -137,3 +137,12 @@ locals {
 #>    ^^^^^^^^^^^^^^^^^ error type-mismatch: `>` takes a number, not a list
 #> manual: Use `length(var.hosts[*].name)`
 }
+
+### A map has keys as well as values
+locals { a = join(",", var.tags) }
+#>                     ^^^^^^^^ error type-mismatch: `join` takes a list, not a map
+#> manual: Use `values(var.tags)`
+
+locals { a = concat(terraform_data.site, []) }
+#>                  ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a map
+#> unsafe: Use `values(terraform_data.site)`

@@ -11,7 +11,7 @@ locals { a = var.nic.hotname }
 
 ### Only a valid name is offered
 locals { a = { "first name" = 1 }["first nmae"] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ "first name" = 1 }` has no `first nmae`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ "first name" = 1 }` has no `"first nmae"`
 
 ### Too far away, or secret
 locals { a = { a = 1 }.b }
