@@ -1,6 +1,6 @@
 -- Checks the plugin without terraform-ls, and with a stand-in that comes and goes: nvim -c 'luafile neovim_alone.lua'
 
-local passes, has = unpack(dofile("neovim_support.lua"))
+local passes, has, attach = unpack(dofile("neovim_support.lua"))
 
 local function client()
   return vim.lsp.get_clients({ name = "splat_ls", bufnr = 0 })[1]
@@ -18,25 +18,6 @@ end
 
 local function is_alongside()
   return has("legacy-index") and not has("syntax-error") and count_results("completion") == 0 and count_results("definition") == 0
-end
-
--- Attaches a server that runs inside Neovim and has no features.
-local function attach(name, filetypes)
-  local function connect(dispatchers)
-    local function exit() dispatchers.on_exit(0, 0) end
-    return {
-      request = function(_, _, reply)
-        vim.schedule(function() reply(nil, { capabilities = {} }) end)
-        return true, 1
-      end,
-      notify = function(method) return method ~= "exit" or exit() end,
-      is_closing = function() return false end,
-      terminate = exit,
-    }
-  end
-  local other = vim.lsp.get_client_by_id(vim.lsp.start({ name = name, cmd = connect, filetypes = filetypes }))
-  passes(name .. " attaches", function() return other.initialized end)
-  return other
 end
 
 -- Opens a new repository, which gets a server of its own.

@@ -12,4 +12,23 @@ local function has(code)
   return vim.iter(vim.diagnostic.get(0)):any(function(finding) return finding.code == code end)
 end
 
-return { passes, has }
+-- Attaches a server that runs inside Neovim and has no features.
+local function attach(name, filetypes)
+  local function connect(dispatchers)
+    local function exit() dispatchers.on_exit(0, 0) end
+    return {
+      request = function(_, _, reply)
+        vim.schedule(function() reply(nil, { capabilities = {} }) end)
+        return true, 1
+      end,
+      notify = function(method) return method ~= "exit" or exit() end,
+      is_closing = function() return false end,
+      terminate = exit,
+    }
+  end
+  local other = vim.lsp.get_client_by_id(vim.lsp.start({ name = name, cmd = connect, filetypes = filetypes }))
+  passes(name .. " attaches", function() return other.initialized end)
+  return other
+end
+
+return { passes, has, attach }

@@ -25,6 +25,12 @@ if vim.g.splat_ls_enable ~= false then
   })
 end
 
+-- Define the command for all buffers, because an autocommand also runs the command in buffers without a server.
+vim.api.nvim_create_user_command("LspSplatLsFixAll", function() require("splat_ls.fix_all")() end, {
+  bar = true,
+  desc = "Update legacy and invalid splats in this buffer",
+})
+
 -- After `git checkout`, Neovim only reloads the buffers in windows. The server would keep the old text of the others.
 vim.api.nvim_create_autocmd({ "FocusGained", "ShellCmdPost", "TermLeave" }, {
   group = group,

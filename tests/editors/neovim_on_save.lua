@@ -1,0 +1,73 @@
+-- Checks the manual's line for fixing on save, which must be in init.lua: nvim -c 'luafile neovim_on_save.lua'
+
+local passes, has, attach = unpack(dofile("neovim_support.lua"))
+
+local LEGACY = 'locals { a = ["größe 🙂", var.hosts.*.id] }'
+local FIXED = 'locals { a = ["größe 🙂", var.hosts[*].id] }'
+
+local folder = vim.fn.tempname()
+vim.fn.mkdir(folder .. "/.git", "p")
+vim.cmd.cd(folder)
+
+-- The test decides how long a save waits for the server, so that a slow machine can't cause a timeout.
+local function save(command, timeout_ms)
+  local wait = vim.wait
+  vim.wait = function(_, ...) return wait(timeout_ms or 60000, ...) end
+  vim.cmd(command)
+  vim.wait = wait
+end
+
+-- Reads the file at once, because a fix that arrives after the write is the mistake to catch.
+local function passes_on_disk(name, file, expected)
+  local is_saved = vim.fn.readfile(file)[1] == expected and vim.fn.getbufvar(file, "&modified") == 0
+  passes(name, function() return is_saved end)
+end
+
+local function wait_for_server()
+  vim.fn.setline(1, "locals { old = var.hosts.0 }")
+  passes(vim.fn.bufname() .. " is checked", function() return has("legacy-index") end)
+end
+
+local warnings = {}
+vim.notify = function(message) table.insert(warnings, message) end
+
+vim.cmd("noautocmd edit main.tf")
+vim.fn.setline(1, LEGACY)
+save("write")
+passes_on_disk("saving without a server", "main.tf", LEGACY)
+
+attach("tflint")
+vim.cmd.setfiletype("terraform")
+wait_for_server()
+vim.fn.setline(1, LEGACY)
+save("write")
+passes_on_disk("fix on save, after non-ASCII text and next to another server", "main.tf", FIXED)
+save("write")
+passes_on_disk("saving with nothing to fix", "main.tf", FIXED)
+
+vim.cmd.edit("other.tofu")
+wait_for_server()
+vim.fn.setbufline("main.tf", 1, LEGACY)
+vim.fn.setline(1, "locals { b = var.hosts.*.name }")
+save("wall")
+passes_on_disk(":wall fixes a hidden buffer", "main.tf", FIXED)
+passes_on_disk(":wall fixes a .tofu file", "other.tofu", "locals { b = var.hosts[*].name }")
+
+vim.cmd.buffer("main.tf")
+vim.fn.setline(1, LEGACY)
+vim.bo.modifiable = false
+save("write")
+passes_on_disk("saving a buffer that can't be modified", "main.tf", LEGACY)
+vim.bo.modifiable = true
+
+local client = vim.lsp.get_clients({ name = "splat_ls" })[1]
+local server = vim.api.nvim_get_proc_children(vim.fn.getpid())[1]
+vim.uv.kill(server, "sigstop")
+save("write", 0)
+vim.uv.kill(server, "sigcont")
+passes("a warning if the server hangs", function()
+  return vim.deep_equal(warnings, { "splat-ls didn't fix main.tf: the server took too long" })
+end)
+passes("the server catches up", function() return vim.tbl_isempty(client.requests) end)
+passes_on_disk("its late answer changes nothing", "main.tf", LEGACY)
+vim.cmd("qall!")
