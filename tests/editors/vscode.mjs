@@ -8,6 +8,7 @@ import { colored, openActions, openHover, squiggle, step, waitForWatcher, withWo
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
+const manual = readFileSync(path.join(import.meta.dirname, "../../docs/editors.md"), "utf8");
 const BACKUP = `variable "on" { default = true }
 resource "terraform_data" "backup" { count = var.on ? 1 : 0 }
 output "backup" { value = terraform_data.backup[0].id }
@@ -81,13 +82,19 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await line("  # names = var.disks[*].name").waitFor();
   step("completion, indentation and comments");
 
-  configure({ "[terraform]": { "editor.codeActionsOnSave": { "source.fixAll.splat-ls": "explicit" } } });
+  configure(JSON.parse(`{ ${manual.match(/^.*codeActionsOnSave.*$/m)} }`));
   await error.waitFor({ state: "detached" });
   while (!readFileSync(path.join(folder, "main.tf"), "utf8").includes("value = var.disks[*].size")) {
     await page.keyboard.press("Control+S"); // Again, if the setting wasn't there yet.
     await page.waitForTimeout(500);
   }
-  step("fix all on save");
+  writeFileSync(path.join(folder, "labels.tofu"), "locals { labels = var.disks.*.name }\n");
+  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "labels.tofu" }).dblclick();
+  await colored(line("labels ="), "locals").waitFor();
+  await squiggle(page, "info").waitFor();
+  await page.keyboard.press("Control+S");
+  await line("labels = var.disks[*].name").waitFor();
+  step("fix all on save, in .tf and .tofu");
 
   writeFileSync(path.join(folder, "prod.tfvars"), "on = false\n");
   writeFileSync(path.join(folder, "backup.tf"), BACKUP);
