@@ -131,9 +131,11 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   await lightBulb.waitFor();
   await openActions(page);
   await page.locator(".action-widget .monaco-list-row", { hasText: "to `terraform_data.worker`" }).click();
-  await toast("To avoid being destroyed").getByRole("button", { name: "OK" }).waitFor();
+  const warningDialog = page.locator(".monaco-dialog-box", { has: page.locator(".codicon-dialog-warning") });
+  await warningDialog.getByText("To avoid being destroyed").waitFor();
   await picture("moved");
-  step("the message after updating references in a closed file");
+  await warningDialog.getByRole("button", { name: "OK" }).click();
+  step("the warning after updating references in a closed file");
 
   configure({ "files.defaultLanguage": "terraform" });
   const mode = page.locator("#status\\.editor\\.mode", { hasText: "Terraform" });
