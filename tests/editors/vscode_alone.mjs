@@ -60,6 +60,7 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   await open("zones.tf");
   await page.locator(".monaco-editor[data-uri$='zones.tf']").click();
   await page.locator("#status\\.editor\\.mode", { hasText: "Terraform" }).waitFor();
+  await page.locator("#status\\.editor\\.indentation", { hasText: "Spaces: 2" }).waitFor();
   // Don't rely on a brace closing itself. VS Code only does that once it has colored the lines above, and tests type faster.
   await page.keyboard.insertText('variable "zones" { type = list(string) }\n\nlocals {\n\n}');
   await page.keyboard.press("ArrowUp");
