@@ -53,6 +53,7 @@ await withWorkbench({ install, module, pictures }, async (page, folder, shell) =
   step("from the README's command to a hover");
 
   await colored(page.locator(".monaco-hover"), "for").waitFor();
+  await line("shop-").locator("[class*=bracket-highlighting]").getByText("${", { exact: true }).waitFor();
   await picture("alone-colors");
   await closesQuotes();
   step("colors in code, hovers and tfvars, and quotes that close");
