@@ -17,9 +17,13 @@ const groups = Object.entries({
   `splatLs.rules.${name}`,
   { order, scope: "resource", type: "string", enum: ["on", "off"], default: "on", markdownDescription },
 ]);
+// These rules also report errors, although their usual severity is lower.
+const raisedToError = ["duplicate-name", "legacy-splat-index", "map-splat", "single-value-splat"];
+const describe = (code, summary) =>
+  raisedToError.includes(code) ? `${summary}. By default, it's an error if the code is certain to fail.` : `${summary}.`;
 const settings = rules.map(({ code, severity, summary }, index) => [
   `splatLs.rules.${code}`,
-  { order: groups.length + index, scope: "resource", type: "string", enum: severities, default: severity, markdownDescription: `${summary}.` },
+  { order: groups.length + index, scope: "resource", type: "string", enum: severities, default: severity, markdownDescription: describe(code, summary) },
 ]);
 configuration.properties = Object.fromEntries([...groups, ...settings, ...others]);
 writeFileSync("package.json", `${JSON.stringify(extension, null, 2)}\n`);
