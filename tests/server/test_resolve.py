@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from lsprotocol.types import MessageType
 
 from tests.support.editor import LITERALS, Editor
 from tests.support.terraform import write
@@ -75,6 +76,15 @@ def test_client_that_cannot_resolve_the_command_is_told_what_is_left(tmp_path):
     assert editor.ask("codeAction/resolve", offered)["command"] == offered["command"]
     (message,) = editor.messages
     assert "Updated 2 of 3 references." in message
+    assert editor.message_types == [MessageType.Warning]
+
+
+async def test_the_reminder_is_a_warning(tmp_path):
+    editor = Editor(tmp_path, text_document=RESOLVING)
+    (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS))
+    command = editor.ask("codeAction/resolve", offered)["command"]
+    await editor.run(command["command"], *command["arguments"])
+    assert editor.message_types == [MessageType.Warning]
 
 
 def test_message_says_if_nothing_is_updated(editor):

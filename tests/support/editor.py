@@ -54,6 +54,7 @@ class Editor:
         self.checked: dict[str, int | None] = {}
         self.published: list[str] = []
         self.messages: list[str] = []
+        self.message_types: list[int] = []
         self.registered: list[str] = []
         self.edits: list[Json] = []
         self.edit_result: Json = {"applied": True}
@@ -152,6 +153,7 @@ class Editor:
                 self.published.append(params["uri"].removeprefix(f"{self.root.as_uri()}/"))
             case "window/showMessage":
                 self.messages.append(params["message"])
+                self.message_types.append(params["type"])
             case "workspace/configuration":
                 answers = [self._folders.get(item.get("scopeUri"), self.settings) for item in params["items"]]
                 self._send({"id": message["id"], "result": answers})
