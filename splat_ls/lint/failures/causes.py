@@ -32,7 +32,7 @@ from splat_ls.hcl.syntax.unparse import tokens_with_trivia
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import FailureSite, SiteKind, failure_sites
 from splat_ls.lint.failures.unexpected_failures import is_repaired_by, would_parse_strings
-from splat_ls.lint.heuristics.nesting import is_nested_by_misplaced_index, list_items
+from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items
 from splat_ls.lint.heuristics.single_objects import is_one_object
 from splat_ls.lint.heuristics.switches import has_at_most_one
 from splat_ls.lint.messages.phrases import as_code
@@ -249,7 +249,7 @@ def _nested_lists(context: NodeContext) -> Cause | None:
             repair = f"flatten({context.text})"
         case _:
             return None
-    if _picks_inner_list(context) or is_nested_by_misplaced_index(context):
+    if _picks_inner_list(context) or is_nested_by_wrong_index(context):
         return None
     return Cause(CauseKind.BRACKETS if isinstance(context.node, Tuple) else CauseKind.NESTED_LISTS, context, repair)
 
@@ -277,6 +277,6 @@ def _loop_over_lists(context: NodeContext) -> Cause | None:
     if not context.consuming_loop and not context.is_for_each:
         return None
     value = context.value()
-    if not value.is_sequence or not value.each.is_sequence or is_nested_by_misplaced_index(context):
+    if not value.is_sequence or not value.each.is_sequence or is_nested_by_wrong_index(context):
         return None
     return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")

@@ -37,7 +37,7 @@ from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.strings import string_fixes
-from splat_ls.lint.heuristics.nesting import is_nested_by_misplaced_index, list_items
+from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items
 from splat_ls.lint.heuristics.single_objects import is_assigned_block, is_one_object
 from splat_ls.lint.heuristics.switches import is_switch_iteration
 from splat_ls.lint.heuristics.typos import attribute_names
@@ -109,7 +109,7 @@ def _list_fixes(context: NodeContext, expected: Type) -> Iterator[Fix | None]:
         case None if repetition_of(context.placed) is Repetition.COUNT:
             yield for_update(replace_node(context, f"length({context.text})"))
             return
-    if would_parse_strings(context.value(), expected) or is_nested_by_misplaced_index(context):
+    if would_parse_strings(context.value(), expected) or is_nested_by_wrong_index(context):
         return
 
     yield from _without_star(context)
@@ -190,8 +190,9 @@ def _other_list(context: NodeContext) -> Fix | None:
     if value.type.kind is Kind.SET:
         return replace_node(context, f"tolist({context.text})")
     splat = plain_splat(context)
-    if splat and not splat.each_code:
+    if splat and not splat.each_code and value.each.type.kind is not Kind.MAP:
         # A splat without steps probably lacks `.id`, as in `subnet_ids = aws_subnet.private[*]`.
+        # That's not so for a list of maps, whose type allows any key.
         return replace_node(context, f"{context.text}.id")
     return None
 

@@ -185,3 +185,20 @@ locals {
   b = var.rules[*].prot
 #>    ^^^^^^^^^^^^^^^^^ warning map-splat: `var.rules` is a map, not a list
 }
+
+### A number for a map of lists
+variable "orgs" { type = list(object({ teams = map(list(string)), labels = list(map(string)) })) }
+locals {
+  a = join(",", var.orgs[*].teams[0])
+#>              ^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+  b = join(",", [var.orgs[0].teams[var.size]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  c = join(",", var.orgs[*].teams["web"])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten(var.orgs[*].teams["web"])`
+}
+
+### A list of maps has no id
+variable "labels" { type = list(map(string)) }
+locals { a = join(",", var.labels[*]) }
+#>                     ^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of maps
