@@ -8,9 +8,10 @@ from __future__ import annotations
 from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
 from splat_ls.lint.fix_validation.validate_fix import valid_fixes
 from splat_ls.lint.fixes.fix import Fix
-from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.rule import Violation
 from splat_ls.rules import RULES
+from splat_ls.splat.convert.conversion import Refusal, rewrite
+from splat_ls.splat.convert.forms import loop_for_mixed_results
 from splat_ls.splat.convert.to_for import to_for
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.splats import splats
@@ -44,7 +45,10 @@ def loop_fix(site: FailureSite) -> Fix | None:
 
     The rule that reports the failure can't propose this fix, because `typecheck/` doesn't import `splat/`.
     """
-    candidate = replace_node(site.context, splat_loop(site.context))
+    context = site.context
+    candidate = rewrite(context, loop_for_mixed_results(context, splat_loop(context)))
+    if isinstance(candidate, Refusal):
+        return None
     violation = Violation(site, "", fixes=[candidate], offers_partial_fix=True)
     (fixes,) = valid_fixes(site.attribute, [violation], RULES)
     return next(iter(fixes), None)

@@ -67,6 +67,20 @@ def test_a_loop_that_does_not_fit_its_place_is_no_advice(tmp_path):
     assert [action["title"] for action in quick_fixes(file)] == [f"Use `{SIZES}` (needs a second fix)"]
 
 
+def test_a_loop_says_if_it_may_change_a_result(tmp_path):
+    """The splat works if every host has a disk. It then gives tuples, but the loop's null checks give lists."""
+    expression = "contains(var.hosts[*].disk[*].size, [20])"
+    file = Editor(tmp_path, hover_format="plaintext").open("main.tf", module(expression))
+    assert SIZES not in hover(file)
+    assert [action["title"] for action in quick_fixes(file)] == [f"Use `{SIZES}` (may change the result of `contains`)"]
+
+
+def test_an_address_means_no_loop(tmp_path):
+    text = 'resource "terraform_data" "a" {\n  lifecycle { ignore_changes = [input[*].size] }\n}\n'
+    file = Editor(tmp_path, hover_format="plaintext").open("main.tf", text)
+    assert hover(file) == ["Fails: `ignore_changes` takes no splats"]
+
+
 def test_mixed_results_in_one_environment(tmp_path):
     (tmp_path / "dev.tfvars").write_text('hosts = [{ name = "a" }]')
     (tmp_path / "prod.tfvars").write_text('hosts = [{ name = "a" }, { name = "b", disk = { size = 1 } }]')

@@ -16,7 +16,7 @@ from splat_ls.lint.settings import Settings, Severity
 from splat_ls.terraform.semantic.splats import Splat
 
 
-def one_for_each_traversal(found: Sequence[ReportedViolation], settings: Settings) -> Iterator[ReportedViolation]:
+def one_per_traversal(found: Sequence[ReportedViolation], settings: Settings) -> Iterator[ReportedViolation]:
     """Yields `found`, with one legacy violation for each traversal: the most severe, so that no exit status changes."""
     stars: dict[Span, list[tuple[int, Span]]] = {}  # `(rank of the severity, span)`, by the traversal's span.
     for reported in found:

@@ -63,7 +63,10 @@ class Suppressions:
 
     def hides(self, code: str, offsets: Collection[Offset]) -> bool:
         """Returns whether a comment silences a rule in the whole file, or on a line with one of `offsets`."""
-        return not self.is_empty and (self.hides_line(code, offsets) or None in self._silenced(code))
+        if self.is_empty:
+            return False
+        hides_file = any(lines is None for lines in self._silenced(code))
+        return hides_file or self.hides_line(code, offsets)
 
     def hides_line(self, code: str, offsets: Collection[Offset]) -> bool:
         lines = {self._document.line_at(offset) for offset in offsets}
@@ -127,7 +130,8 @@ class Suppressions:
             return None
         if is_for_file:
             return _Comment(mark.start(), None, codes)
-        # Also silence the lines that start with a comment, because code can follow: `/* old */ a = x.*.id`.
+        # A comment that stands alone reaches past the other comments below it, to the next line of code.
+        # The comments' own lines count too, because code can follow on them: `/* old */ a = x.*.id`.
         first = last = self._document.line_at(mark.start())
         while last in self.comment_lines:
             last += 1
