@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from importlib.metadata import version
 from pathlib import Path
 
 from click.testing import CliRunner
 
 from splat_ls.cli.app import cli
-
-SEPARATE_STDERR = {"mix_stderr": False} if version("click").startswith("8.1.") else {}
 
 
 @dataclass(frozen=True)
@@ -38,7 +35,5 @@ class CommandLine:
 
     def __call__(self, line: str, stdin: str = "") -> Ran:
         """Runs `splat-ls` with the arguments in `line`."""
-        result = CliRunner(**SEPARATE_STDERR).invoke(
-            cli, line, input=stdin, prog_name="splat-ls", catch_exceptions=False
-        )
+        result = CliRunner().invoke(cli, line, input=stdin, prog_name="splat-ls", catch_exceptions=False)
         return Ran(result.exit_code, result.stdout, result.stderr)
