@@ -26,5 +26,10 @@ def check(folder: Path) -> str:
 
 def findings(folder: Path) -> list[str]:
     """Returns the findings in a folder, such as `main.tf:3 map-splat`."""
-    rows = re.findall(r"([\w.]+:\d+):\d+: \w+\[([\w-]+)\]", check(folder))
+    return findings_in(check(folder))
+
+
+def findings_in(output: str) -> list[str]:
+    """Returns the findings in the output of `check --format concise`."""
+    rows = re.findall(r"([\w.]+:\d+):\d+: \w+\[([\w-]+)\]", output)
     return [" ".join(row) for row in rows]
