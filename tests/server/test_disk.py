@@ -145,6 +145,34 @@ def test_a_renamed_open_file_only_counts_once_it_is_edited(tmp_path):
     assert editor.codes("variables.tf") == ["legacy-splat"]
 
 
+@pytest.fixture
+def disk_ignores_case(monkeypatch):
+    """Makes a file exist in any letter case, as on Windows and macOS."""
+    exists = os.path.exists
+
+    def exists_in_any_case(path):
+        folder, name = os.path.split(path)
+        return exists(path) or exists(os.path.join(folder, name.lower()))
+
+    monkeypatch.setattr(os.path, "exists", exists_in_any_case)
+
+
+@pytest.mark.usefixtures("disk_ignores_case")
+def test_an_open_file_that_is_renamed_to_another_case_counts_once(tmp_path):
+    write(tmp_path, {"main.tf": IPS, "Variables.tf": HOSTS})
+    editor = Editor(tmp_path)
+    main = editor.open("main.tf", IPS)
+    old = editor.open("Variables.tf", HOSTS)
+    (tmp_path / "Variables.tf").rename(tmp_path / "variables.tf")
+    editor.file_changed("Variables.tf", "variables.tf")
+    assert (old.codes, main.codes) == (["legacy-splat"], ["map-splat"])
+    old.edit((0, 0, "\n"))
+    assert (old.codes, main.codes) == (["legacy-splat"], ["map-splat"])
+    new = editor.open("variables.tf", HOSTS)
+    assert (new.codes, main.codes) == (["legacy-splat"], ["map-splat"])
+    assert "duplicate-name" not in old.codes
+
+
 @pytest.mark.parametrize("name", ["terraform.tfvars", "prod.tfvars"])
 def test_a_deleted_open_file_counts_again_when_it_is_back(tmp_path, name):
     write(tmp_path, {name: "on = false\n"})
