@@ -8,11 +8,17 @@ from decimal import Decimal
 from typing import Any, Final, TypeAlias, cast
 
 from splat_ls.hcl.syntax import nodes
-from splat_ls.hcl.syntax.lexer import Token
+from splat_ls.hcl.syntax.lexer import TOO_DEEP, Token
 from splat_ls.hcl.syntax.nodes import Expression, Node, TemplatePart
 
 Parts: TypeAlias = list[Any]
 """The children of a grammar rule: tokens, and the nodes built from its inner rules."""
+
+_MAX_STEPS: Final = 1_000
+"""How many steps a traversal can have. Longer ones don't parse.
+
+`Builder.traversal` copies all earlier steps for each new one, so 50,000 steps would take many seconds.
+"""
 
 _PRECEDENCE: Final = {
     "||": 1, "&&": 2, "==": 3, "!=": 3, ">": 4, ">=": 4, "<": 4, "<=": 4, "+": 5, "-": 5, "*": 6, "/": 6, "%": 6,
@@ -142,9 +148,11 @@ class Builder:
 
     def traversal(self, parts: Parts) -> nodes.Traversal:
         source, step = parts
-        if isinstance(source, nodes.Traversal):
-            return nodes.Traversal(source.start, step.end, source.source, (*source.steps, step))
-        return nodes.Traversal(source.start, step.end, source, (step,))
+        if not isinstance(source, nodes.Traversal):
+            return nodes.Traversal(source.start, step.end, source, (step,))
+        if len(source.steps) >= _MAX_STEPS:
+            raise UnparsableError(Token(TOO_DEEP, step.start, step.start, ""), "Too many steps")
+        return nodes.Traversal(source.start, step.end, source.source, (*source.steps, step))
 
     def attribute_step(self, parts: Parts) -> nodes.AttributeStep:
         return nodes.AttributeStep(parts[0].start, parts[1].end, parts[1].text)

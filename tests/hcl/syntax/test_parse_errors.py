@@ -113,6 +113,7 @@ def test_only_splats_in_unread_code_matter(value, has_splat):
         pytest.param("b {\n" * 51 + "a = x[*].id\n" + "}\n" * 51, 51, "more than 50 levels", id="blocks"),
         pytest.param("b {\na = " + "[" * 101 + "x[*]" + "]" * 101 + "\n}", 2, "too deeply nested", id="brackets"),
         pytest.param("b {\na = x[*]" + " + 1" * 200 + "\n}", 2, "too deeply nested", id="operators"),
+        pytest.param("b {\na = x[*]" + ".a" * 1000 + "\n}", 2, "too deeply nested", id="steps"),
         pytest.param("# Hosts\rlocals {\r  a = x[*].id\r}\r", 1, "end in CR", id="carriage returns"),
     ],
 )
@@ -137,6 +138,7 @@ def test_unchecked_code_is_named_once(text, line, message):
         "locals {\r\n  a = x[*].id\r\n}\r\n",
         "locals {\n  a = <<END\n}\nEND\n  b = x[*].id\n}\n",
         pytest.param("b {\n" * 50 + "a = x[*].id\n" + "}\n" * 50, id="blocks"),
+        pytest.param(in_locals("x[*]" + ".a" * 999), id="steps"),
     ],
 )
 def test_valid_code(text):
