@@ -10,6 +10,7 @@ import pytest
 
 from tests.support.command_line import CommandLine
 from tests.support.editor import Editor
+from tests.support.slow import slow_except_first
 
 MARKER = "hunter2"
 DATA = '{ hunter2 = { hunter2 = "hunter2" } }'
@@ -167,17 +168,17 @@ async def inlay_hints(folder):
     return answer["result"]
 
 
-@pytest.mark.parametrize("source", SENSITIVE)
+@pytest.mark.parametrize("source", slow_except_first(SENSITIVE))
 def test_nothing_shows_a_sensitive_value_or_its_keys(leaks, source):
     assert leaks(SENSITIVE[source]) == {}
 
 
-@pytest.mark.parametrize("source", TFVARS)
+@pytest.mark.parametrize("source", slow_except_first(TFVARS))
 def test_only_hovers_hints_and_explain_show_tfvars(leaks, source):
     assert leaks(TFVARS[source]).keys() == {"hover", "hints", "explain"}
 
 
-@pytest.mark.parametrize("source", PASSWORDS)
+@pytest.mark.parametrize("source", slow_except_first(PASSWORDS))
 def test_nothing_shows_tfvars_under_a_name_like_password(leaks, source):
     assert leaks(PASSWORDS[source]) == {}
 

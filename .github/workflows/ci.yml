@@ -38,6 +38,7 @@ jobs:
         with: { python-version: "${{ matrix.python }}" }
       - run: python -m pip install -e ".[dev]"
       - run: python -m pytest -q -n auto
+      - run: python -m pytest -q -n auto -m slow
 
   lowest-dependencies:
     runs-on: ubuntu-latest
@@ -49,6 +50,7 @@ jobs:
       - run: pipx run uv pip compile --python-version 3.10 --resolution lowest-direct --no-deps pyproject.toml -o lowest.txt
       - run: python -m pip install -r lowest.txt -e ".[dev]"
       - run: python -m pytest -q -n auto
+      - run: python -m pytest -q -n auto -m slow
 
   editors:
     runs-on: ubuntu-latest

@@ -31,6 +31,7 @@ def test_finished_modules_are_freed(splat_ls, command):
     assert peak_memory(splat_ls, command) < 1.5 * peak_memory(splat_ls, f"{command} a b")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_free_called_modules")
 def test_called_modules_are_freed_at_the_budget(splat_ls):
     for name in "abcdef":

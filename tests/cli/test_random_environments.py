@@ -7,6 +7,7 @@ import re
 import pytest
 
 from tests.support.engine import SEED
+from tests.support.slow import slow_except_first
 
 ENVIRONMENTS = ("dev.tfvars", "prod.tfvars", "test.tfvars")
 VALUES = ['"a"', '"a"', '"b"', "null", '["a"]']
@@ -66,7 +67,7 @@ def messages_by_place(splat_ls):
     return {(row["filename"], row["location"]["row"], row["code"]): row["message"] for row in findings}
 
 
-@pytest.mark.parametrize("seed", range(SEED, SEED + 3))
+@pytest.mark.parametrize("seed", slow_except_first(range(SEED, SEED + 3)))
 def test_together_they_fail_as_they_do_alone(splat_ls, seed):
     chance = random.Random(seed)
     # A file for each block, since the uses of one cause in a file share a finding.

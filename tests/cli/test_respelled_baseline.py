@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from tests.support.engine import SEED, binary
+from tests.support.slow import slow_except_first
 
 CHECK = "check --baseline old.json --format concise"
 PASSES = "No new findings in 2 files.\n"
@@ -74,7 +75,7 @@ def accept(splat_ls, code):
     assert (ran.status, ran.err) == (0, "")
 
 
-@pytest.mark.parametrize("seed", range(SEED, SEED + 3))
+@pytest.mark.parametrize("seed", slow_except_first(range(SEED, SEED + 3)))
 def test_no_finding_returns_after_fix_or_a_change_of_spacing(splat_ls, seed):
     chance = random.Random(seed)
     code = respaced(chance, random_locals(chance))

@@ -103,6 +103,7 @@ def test_a_file_that_two_modules_read_has_each_finding_once(splat_ls):
     assert underlined(splat_ls, "--var-file prod.tfvars") == [("encryptd", DROPPED)]
 
 
+@pytest.mark.slow
 def test_a_large_file(splat_ls):
     entries = "".join(f'  q{number} = {{ size = 1, encrypted = true, readers = ["a"] }}\n' for number in range(10_000))
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": f"queues = {{\n{entries}  last = {{ size = [], x = 1 }}\n}}\n"})

@@ -35,6 +35,7 @@ def change_rules(project, code):
         rules.write(code)
 
 
+@pytest.mark.slow
 def test_a_removed_rule_and_a_renamed_one(project):
     change_rules(project, "RULES = [rule for rule in RULES if rule.code == 'legacy-splat']\n")
     change_rules(project, "type(RULES[0]).code = 'renamed'\n")

@@ -21,6 +21,7 @@ from tests.server.test_cache import ALL, CALLER_AND_CALLED, DEFAULTS, SWAPS
 from tests.support.engine import SEED
 from tests.support.findings import files_of
 from tests.support.folders import write
+from tests.support.slow import slow_except_first
 
 MODULES = {
     "nested calls": {**CALLER_AND_CALLED, "m/inner/main.tf": 'output "offset" { value = 2 }\n'},
@@ -52,7 +53,7 @@ def interrupt(check, rng, times):
     return times
 
 
-@pytest.mark.parametrize("name", MODULES)
+@pytest.mark.parametrize("name", slow_except_first(MODULES))
 def test_interruptions_change_no_finding(tmp_path, name):
     rng = random.Random(f"{SEED} {name}")
     files = dict(MODULES[name])

@@ -19,6 +19,7 @@ from splat_ls.terraform.semantic.context import AttributeContext
 from splat_ls.terraform.semantic.references import prefix
 from tests.support.engine import SEED
 from tests.support.findings import files_of, findings_of
+from tests.support.slow import slow_except_first
 
 STATIC = {"source", "type", "default", "depends_on", "replace_triggered_by"}
 
@@ -71,7 +72,7 @@ def counted(rule, text):
     return Counter((finding.code, finding.severity) for _, finding in findings_of(files, rule))
 
 
-@pytest.mark.parametrize("way", [parentheses, comments, aliases, hoisted])
+@pytest.mark.parametrize("way", slow_except_first([parentheses, comments, aliases, hoisted]))
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 def test_findings_survive(rule, way):
     files = files_of(rule.examples)
