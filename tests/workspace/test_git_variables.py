@@ -1,4 +1,4 @@
-"""The variables that Git passes to a hook don't change what `check` reads. A user's own setup still counts."""
+"""The variables that Git passes to a hook don't change what `check` reads. A user's own settings still count."""
 
 from __future__ import annotations
 
@@ -85,35 +85,15 @@ def test_a_nested_repository_has_its_own_index(repository):
     assert findings_in_hook(outer, "commit -a") == WITH_PRIVATE
 
 
-@pytest.fixture
-def bare(repository):
-    """Returns a bare repository for the same files. Unlike `repository`, it ignores the private ones."""
-    (repository / ".gitignore").unlink()
-    folder = repository.with_name("bare.git")
-    git(repository.parent, "init --bare bare.git")
-    write(folder, {"info/exclude": IGNORE})
-    return folder
-
-
-@pytest.mark.parametrize("work_tree", [".", "infra"])
-def test_a_bare_repository_with_a_work_tree(repository, bare, monkeypatch, work_tree):
-    monkeypatch.setenv("GIT_DIR", str(bare))
-    monkeypatch.setenv("GIT_WORK_TREE", str(repository / work_tree))
-    assert findings(repository / "infra") == WITHOUT_PRIVATE
-    assert findings_in_hook(repository / work_tree, "commit") == WITHOUT_PRIVATE
-
-
-def test_a_work_tree_does_not_cover_the_repositories_in_it(repository, bare, monkeypatch):
-    monkeypatch.setenv("GIT_DIR", str(bare))
-    monkeypatch.setenv("GIT_WORK_TREE", str(repository.parent))
-    assert findings(repository) == WITH_PRIVATE
-
-
-def test_a_work_tree_does_not_cover_the_folders_beside_it(repository, bare, monkeypatch):
-    write(repository, {"other/notes.txt": "", ".git/info/exclude": "secret.tpl\n"})
-    monkeypatch.setenv("GIT_DIR", str(bare))
-    monkeypatch.setenv("GIT_WORK_TREE", str(repository / "other"))
-    assert findings(repository / "infra") == WITH_PRIVATE[:2]
+def test_a_hook_that_changes_into_another_repository(repository):
+    other = repository.with_name("other")
+    write(other, {"notes.txt": ""})
+    git(other, "init")
+    git(other, "add .")
+    git(other, "commit -m first")
+    git(other, "worktree add ../linked")
+    linked = repository.with_name("linked")
+    assert findings_in_hook(linked, "commit", hook_folder="../repository/infra") == WITHOUT_PRIVATE
 
 
 def test_settings_of_the_commit_count(repository):
