@@ -130,3 +130,9 @@ def test_what_may_be_read_in_a_repository(splat_ls, monkeypatch, has_git):
 def test_without_a_repository_only_files_below_the_module_are_read(splat_ls):
     splat_ls.write({"repo/m/files/a": "${a}", "repo/up": "${a}"})
     assert read_paths(splat_ls, ["files/a", "../up"]) == ["files/a"]
+
+
+@pytest.mark.parametrize("expression", ["a" + ".b" * 1001, "[" * 101 + "a" + "]" * 101], ids=["steps", "brackets"])
+def test_a_template_beyond_the_limits_is_unknown(splat_ls, expression):
+    splat_ls.write({"main.tf": CALL % 'templatefile("t", { a = var.a })', "t": f"${{{expression}}}"})
+    assert found(splat_ls) == []

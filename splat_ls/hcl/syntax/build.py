@@ -151,7 +151,8 @@ class Builder:
         if not isinstance(source, nodes.Traversal):
             return nodes.Traversal(source.start, step.end, source, (step,))
         if len(source.steps) >= _MAX_STEPS:
-            raise UnparsableError(Token(TOO_DEEP, step.start, step.start, ""), "Too many steps")
+            reason = f"a reference has more than {_MAX_STEPS:,} steps"
+            raise UnparsableError(Token(TOO_DEEP, step.start, step.start, ""), reason)
         return nodes.Traversal(source.start, step.end, source.source, (*source.steps, step))
 
     def attribute_step(self, parts: Parts) -> nodes.AttributeStep:

@@ -66,10 +66,10 @@ def parse_value(text: str, start: RelOffset, holes: Mapping[RelOffset, RelOffset
     return result
 
 
-def unexpected_in_template(text: str) -> RelOffset | None:
-    """Returns the offset of the syntax error in an invalid template. None if the template just ends too early."""
+def unexpected_in_template(text: str) -> Token:
+    """Returns the token at which a template fails to parse. Its text is empty if the template just ends too early."""
     token: Token = _parse(text, 0, "template")
-    return token.start if token.text else None
+    return token
 
 
 def parse_template(text: str) -> Template | None:
@@ -85,7 +85,8 @@ def why_unparsable(text: str, start: RelOffset = 0, unexpected: Token | None = N
     """
     token: Token = unexpected or _parse(text, start, "value")
     if token.type == TOO_DEEP:
-        return Token(TOO_DEEP, start, start, ""), "This value is too deeply nested"
+        detail = f": {token.reason}" if isinstance(token, Refused) else ""
+        return Token(TOO_DEEP, start, start, ""), f"This value is too deeply nested{detail}"
     if isinstance(token, Refused):
         return token, token.reason
     before = [earlier for earlier in lex(text, start) if earlier.start < token.start]

@@ -113,7 +113,7 @@ def test_only_splats_in_unread_code_matter(value, has_splat):
         pytest.param("b {\n" * 51 + "a = x[*].id\n" + "}\n" * 51, 51, "more than 50 levels", id="blocks"),
         pytest.param("b {\na = " + "[" * 101 + "x[*]" + "]" * 101 + "\n}", 2, "too deeply nested", id="brackets"),
         pytest.param("b {\na = x[*]" + " + 1" * 200 + "\n}", 2, "too deeply nested", id="operators"),
-        pytest.param("b {\na = x[*]" + ".a" * 1000 + "\n}", 2, "too deeply nested", id="steps"),
+        pytest.param("b {\na = x[*]" + ".a" * 1000 + "\n}", 2, "more than 1,000 steps", id="steps"),
         pytest.param("# Hosts\rlocals {\r  a = x[*].id\r}\r", 1, "end in CR", id="carriage returns"),
     ],
 )
