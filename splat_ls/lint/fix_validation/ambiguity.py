@@ -51,8 +51,6 @@ def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
     """
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
-    if after.value().each.is_sequence and not before.value().is_sequence:
-        return True  # One instance gives a list too, so `x.ips` may mean `x[0].ips` even where a list is needed.
     return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 
@@ -97,7 +95,14 @@ def _is_one_of_results(use: NodeContext) -> bool:
 
 
 def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
-    """Returns whether a fix reads all instances of a `for_each` block, where a single instance would fit as well."""
+    """Returns whether a fix reads all instances of a block, where a single instance would fit as well."""
+    # If one instance has a list too, a use that needs a list proves nothing.
+    # For example, `element(x.ips, 1)` may mean `element(x[0].ips, 1)` as well as `element(x[*].ips, 1)`.
+    is_nested = after.value().each.is_sequence and not before.value().is_sequence
+    adds_level = is_nested and isinstance(before.node, Traversal) and changes_shape(before, after)
+    if adds_level and any(map(_takes_collection, final_uses(after, passes_on=_is_one_of_results))):
+        return True
+
     bracketed = None
     if isinstance(before.node, Tuple) and len(before.node.items) == 1:
         bracketed = before.inside(before.node.items[0])

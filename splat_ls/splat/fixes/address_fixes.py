@@ -31,18 +31,20 @@ def as_address(splat: Splat) -> Fix | None:
             whole_block = prefix(node, address_length(context, node) or 1)
             return _as_item(splat, context.placed.text_of(whole_block))
         case "replace_triggered_by" if trigger := _trigger(splat):
-            return _as_item(splat, trigger)
+            # Say so if the trigger drops an attribute, because a change of any other attribute then counts too.
+            is_wider = trigger == splat.source_code and bool(splat.site.each_steps)
+            return _as_item(splat, trigger, remark="on any change" if is_wider else "")
     return None
 
 
-def _as_item(splat: Splat, address: str) -> Fix | None:
+def _as_item(splat: Splat, address: str, remark: str = "") -> Fix | None:
     """Returns the fix that makes `address` an item of the argument's list, in place of the splat."""
     outer = splat.context.outer
     match outer.parents:
         case ():
-            return replace_node(outer, f"[{address}]")  # `depends_on = x[*].id`
+            return replace_node(outer, f"[{address}]", remark=remark)  # `depends_on = x[*].id`
         case (Tuple(),):
-            return replace_node(outer, address)
+            return replace_node(outer, address, remark=remark)
     return None  # The engines refuse a call such as `concat(…)` here, with or without a splat.
 
 

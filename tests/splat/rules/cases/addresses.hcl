@@ -26,10 +26,10 @@ resource "terraform_data" "a" {
 #> manual: Use `terraform_data.three[0].id`
       terraform_data.three[count.index].input[*].size,
 #>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `replace_triggered_by` takes no splats
-#> manual: Use `terraform_data.three[count.index].input`
+#> manual: Use `terraform_data.three[count.index].input` (on any change)
       terraform_data.three[*].id,
 #>    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `replace_triggered_by` takes no splats
-#> manual: Use `terraform_data.three`
+#> manual: Use `terraform_data.three` (on any change)
     ]
   }
 }
@@ -74,6 +74,10 @@ import {
   to = terraform_data.three[*]
 #>     ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `to` takes no splats
   id = one(var.hosts[*].name)
+}
+import {
+  to = terraform_data.named[one(var.hosts[*].name)]
+  id = "a"
 }
 
 ### Elsewhere, from and to are ordinary names

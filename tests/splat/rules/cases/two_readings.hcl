@@ -112,7 +112,7 @@ resource "terraform_data" "a" {
 
 locals { a = element(var.teams.users, 1) }
 #>                   ^^^^^^^^^^^^^^^ error missing-splat: `var.teams` is a list, so it has no `users`
-#> update: Use `var.teams[*].users`
+#> manual: Use `var.teams[*].users`
 #> guess: Use `var.teams[0].users` (only the first)
 
 ### A position isn't a key

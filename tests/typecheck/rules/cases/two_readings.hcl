@@ -10,6 +10,23 @@ resource "terraform_data" "numbered" { for_each = { for n, name in concat(var.na
 locals { a = [for name in concat(var.names, ["a"]) : upper(terraform_data.numbered.id)] }
 #>                                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.numbered` uses `for_each`, so it needs a key
 
+resource "terraform_data" "keyed" { for_each = toset(var.any) }
+resource "terraform_data" "a" {
+  for_each = { for key, name in var.any : key => name }
+  input    = upper(terraform_data.keyed.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.keyed` uses `for_each`, so it needs a key
+#> guess: Use `terraform_data.keyed[each.key].id` (if the keys match)
+}
+
+### A value that for_each takes as it is has no positions
+resource "terraform_data" "keyed" { for_each = var.any }
+resource "terraform_data" "a" {
+  for_each = { for i, site in var.any : i => site }
+  input    = upper(terraform_data.keyed.id)
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.keyed` uses `for_each`, so it needs a key
+#> unsafe: Use `terraform_data.keyed[each.key].id`
+}
+
 ### Two blocks with the same positions
 resource "terraform_data" "numbered" { for_each = { for i, name in var.names : i => name } }
 resource "terraform_data" "a" {
@@ -23,6 +40,17 @@ resource "terraform_data" "a" {
 resource "terraform_data" "a" {
   count            = 3
   triggers_replace = terraform_data.three[0].id
+  input            = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> manual: Use `terraform_data.three[0].id`
+}
+
+resource "terraform_data" "a" {
+  count            = 3
+  triggers_replace = terraform_data.three.0.id
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-index: Legacy index syntax
+#> safe: Use `terraform_data.three[0].id`
   input            = upper(terraform_data.three.id)
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
 #> manual: Use `terraform_data.three[count.index].id`
@@ -79,7 +107,7 @@ locals {
 #> guess: Use `terraform_data.lists[0].input.ips` (only the first)
   c = element(terraform_data.lists.input.ips, 1)
 #>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
-#> update: Use `terraform_data.lists[*].input.ips`
+#> guess: Use `terraform_data.lists[*].input.ips` (all instances)
 #> guess: Use `terraform_data.lists[0].input.ips` (only the first)
 }
 
@@ -127,6 +155,11 @@ locals { a = alltrue(!var.checks[*].failed) }
 
 ### No test for each element
 locals {
+  d = alltrue(var.ports != null)
+#>            ^^^^^^^^^^^^^^^^^ error type-mismatch: `alltrue` takes a list, not a bool
+#> guess: Use `[var.ports != null]` (a list of one)
+  e = alltrue([var.teams[*].users == "ann"])
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
   a = alltrue(var.size > 0)
 #>            ^^^^^^^^^^^^ error type-mismatch: `alltrue` takes a list, not a bool
 #> guess: Use `[var.size > 0]` (a list of one)
