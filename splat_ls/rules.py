@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from splat_ls.lint.rule import Rule
-from splat_ls.lint.runner.syntax_error import InvalidSyntax
+from splat_ls.runner.syntax_error import InvalidSyntax
 from splat_ls.splat.rules.bracketed_splat import BracketedSplat
 from splat_ls.splat.rules.invalid_splat import InvalidSplat
 from splat_ls.splat.rules.legacy_index import LegacyIndex

@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
-from splat_ls.lint.fix_validation.validate_fix import valid_fixes
 from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.rule import Violation
 from splat_ls.rules import RULES
+from splat_ls.runner.fix_validation.validate_fix import valid_fixes
 from splat_ls.splat.convert.conversion import Refusal, rewrite
 from splat_ls.splat.convert.forms import loop_for_mixed_results
 from splat_ls.splat.convert.to_for import to_for

@@ -12,9 +12,9 @@ import pytest
 
 from splat_ls.base.span import Span, apply_edits
 from splat_ls.ide.code_actions import FIX_ALL, QUICK_FIX, REWRITE, actions
-from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.runner.file_checker import check_file
 from tests.support.engine import SEED
 from tests.support.modules import module_of
 from tests.support.terraform import applied_resources, plan_without_failing, write

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 
 from splat_ls.hcl.syntax.tree import Tree
-from splat_ls.lint.finding import Finding
 from splat_ls.lint.rule import Rule
-from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
+from splat_ls.runner.file_checker import check_file
+from splat_ls.runner.finding import Finding
 from tests.support.modules import module_of
 
 

@@ -8,8 +8,8 @@ from splat_ls.hcl.syntax.nodes import Call, For, Traversal, has_splat, walk
 from splat_ls.hcl.value.type import Kind
 from splat_ls.ide.hover.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.lint.heuristics.switches import has_at_most_one
-from splat_ls.lint.messages.hover_phrases import elements, public_length
 from splat_ls.lint.messages.phrases import as_code
+from splat_ls.splat.hover_phrases import elements, public_length
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import plain_splat, splats

@@ -9,7 +9,7 @@ from splat_ls.hcl.syntax.nodes import Call, For, Template, Traversal, Variable
 from splat_ls.ide.attribute_keys import Key, defining_keys
 from splat_ls.ide.hover.element_origin import nonempty_branch
 from splat_ls.ide.value_path import path_through
-from splat_ls.lint.messages.hover_phrases import each_element_of, key_noun, quoted_code
+from splat_ls.splat.hover_phrases import each_element_of, key_noun, quoted_code
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
 

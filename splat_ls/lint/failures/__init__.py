@@ -1,1 +1,1 @@
-"""Failures for any caller, in a plan and in a call: which are expected, their causes, and what's to blame."""
+"""Failures for any caller and in a plan: which are expected, and what causes the others."""

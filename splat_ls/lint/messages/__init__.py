@@ -1,1 +1,1 @@
-"""Phrases for findings and hovers, and what they may quote."""
+"""Phrases for findings, and what they may quote."""

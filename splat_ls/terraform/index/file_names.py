@@ -75,7 +75,7 @@ def _is_hidden(path: str) -> bool:
 def is_linted(path: str) -> bool:
     """Returns whether a file has code to check: a `.tf`, `.tofu` or test file that isn't hidden.
 
-    It's false for tfvars files. Their values are checked separately, by `lint/runner/tfvars_checker.py`.
+    It's false for tfvars files. Their values are checked separately, by `runner/tfvars_checker.py`.
     """
     return is_test(path) or (is_module_file(path) and not path.endswith(".json"))
 

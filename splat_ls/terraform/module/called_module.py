@@ -16,7 +16,7 @@ from splat_ls.terraform.module.values import attribute_value
 class Entries(Record):
     """Some members of the list or map that a call passes for a variable.
 
-    `lint/failures/blame.py` repeats a failing call with fewer members, to find the member that causes the failure.
+    `runner/calls/blame.py` repeats a failing call with fewer members, to find the member that causes the failure.
     """
 
     variable: str

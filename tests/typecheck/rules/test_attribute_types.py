@@ -7,9 +7,9 @@ import pytest
 from splat_ls.base.span import Span, apply_edits
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.code_actions import actions
-from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.runner.file_checker import check_file
 from tests.support.modules import module_of
 
 MODULE = """

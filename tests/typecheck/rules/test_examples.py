@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.lint.runner.file_checker import check_file
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
+from splat_ls.runner.file_checker import check_file
 from tests.support.examples import check_examples, rules_in
 from tests.support.modules import module_of
 

@@ -1,0 +1,326 @@
+"""Checks one attribute: runs the rules, validates their fixes, and applies the settings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from enum import Enum
+from functools import partial
+from typing import Final
+
+from splat_ls.base.record import Record, replace
+from splat_ls.base.span import Offset, Span
+from splat_ls.hcl.syntax.items import PlacedAttribute
+from splat_ls.lint.failures.describe import describe_catch
+from splat_ls.lint.failures.failure_site import FailureSite
+from splat_ls.lint.failures.shared_cause import SharedCause, cause_at
+from splat_ls.lint.fixes.fix import MAX_ADVICE, Applicability, Candidate, CauseFix, Fix, manual
+from splat_ls.lint.messages.redaction import may_write
+from splat_ls.lint.messages.value_source import tfvars_files, tfvars_values
+from splat_ls.lint.rule import LatentRule, Rule, Topic, Violation
+from splat_ls.lint.settings import Settings, Severity
+from splat_ls.runner.calls.call_violations import call_violations
+from splat_ls.runner.each_environment import in_each_environment
+from splat_ls.runner.finding import Finding
+from splat_ls.runner.fix_validation.validate_fix import Depth, valid_fixes
+from splat_ls.runner.former_codes import with_former_codes
+from splat_ls.runner.legacy_violations import one_per_traversal
+from splat_ls.runner.message import Message
+from splat_ls.runner.reported import ReportedViolation
+from splat_ls.runner.violations import latent_violations, violations
+from splat_ls.terraform.index.declaration import called_name, is_constant
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.variant import World
+from splat_ls.terraform.semantic.context import AttributeContext
+from splat_ls.terraform.semantic.splats import Splat
+
+
+class Fixes(Enum):
+    """Which fixes are validated and offered."""
+
+    ALL = "all"
+    AT_USES = "all except the fixes that edit a shared cause, which are validated once, after grouping"
+    NONE = "none"
+
+
+class CheckRequest(Record):
+    """Which findings of an attribute are wanted, and how far their fixes are validated."""
+
+    fixes: Fixes = Fixes.ALL
+    within: Span | None = None
+    """If set, only the findings that touch this span are returned. That saves validating the other fixes."""
+    depth: Depth = Depth.FULL
+    checks_environments: bool = True
+    """Whether to repeat the check in each environment. If false, files such as `prod.tfvars` are ignored."""
+
+
+EVERYTHING: Final = CheckRequest()
+WITHOUT_FIXES: Final = CheckRequest(Fixes.NONE)
+FOR_MESSAGES: Final = CheckRequest(Fixes.AT_USES, depth=Depth.ADVICE)
+
+
+class Unchecked(Record):
+    """An attribute that couldn't be checked, because of a limit or a bug in splat-ls."""
+
+    offset: Offset
+    reason: str
+    is_partly_checked: bool = False
+    crash: Exception | None = None
+
+    @classmethod
+    def after_crash(cls, offset: Offset, error: Exception) -> Unchecked:
+        # Only the type of the error is named, because its text may quote a secret.
+        reason = f"This value isn't checked because of an internal error ({type(error).__name__})"
+        return cls(offset, reason, crash=error)
+
+    def shifted(self, by: Offset) -> Unchecked:
+        return replace(self, offset=self.offset + by)
+
+
+def try_check_attribute(
+    placed: PlacedAttribute,
+    module: Module,
+    rules: Sequence[Rule],
+    settings: Settings,
+    request: CheckRequest = EVERYTHING,
+) -> tuple[list[Finding], Unchecked | None]:
+    """Returns the findings of an attribute, and the reason if it couldn't be checked in full.
+
+    A crash is returned as such a reason. An interruption, such as `CheckInterrupted`, isn't caught.
+    """
+    try:
+        if is_trivial(module, placed):
+            return [], None
+        # Skip an attribute that an override file replaces, since it's never evaluated. The engines still parse it, so
+        # an invalid splat is reported anyway.
+        if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:
+            return [], None
+        is_truncated = False
+
+        def check(attribute: AttributeContext) -> list[Finding]:
+            nonlocal is_truncated
+            is_truncated |= attribute.inference.is_truncated
+            if request == FOR_MESSAGES:
+                return advised_findings(attribute, rules, settings)
+            return check_attribute(attribute, rules, settings, request)
+
+        whole = AttributeContext.of(module, placed)
+        if request.checks_environments:
+            findings = in_each_environment(whole, check, rules, request.depth)
+        else:
+            findings = check(whole)
+        if is_truncated:
+            reason = "This value is very large, so only its types are checked"
+            return findings, Unchecked(placed.start, reason, is_partly_checked=True)
+        return findings, None
+    except RecursionError:
+        return [], Unchecked(placed.start, "This value is too deeply nested to be checked")
+    except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other attributes.)
+        return [], Unchecked.after_crash(placed.start, error)
+
+
+def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], settings: Settings) -> list[Finding]:
+    """Returns the findings of an attribute, with the fixes that their messages need. Diagnostics and hovers share them.
+
+    The findings are only cached if the attribute has a failure. Other attributes are quick to check, and a larger cache
+    slows down every keystroke.
+    """
+    check = partial(check_attribute, rules=rules, settings=settings, request=FOR_MESSAGES)
+    # Attributes outside a declaration aren't cached either. They may be in a test file, whose edits don't invalidate
+    # the module's cache.
+    if not attribute.inference.failures or attribute.owner is None:
+        return check(attribute)
+
+    def relative_to_name(fresh: AttributeContext) -> list[Finding]:
+        # Cache offsets that count from the attribute's start. They stay valid if the attribute moves within `locals`.
+        return [finding.shifted(-fresh.placed.start) for finding in check(fresh)]
+
+    severities = frozenset(settings.rules.items())
+    key = advised_findings, severities, settings.off_groups, settings.unselected, settings.level, *rules
+    return [finding.shifted(attribute.placed.start) for finding in attribute.cached(key, relative_to_name)]
+
+
+def check_attribute(
+    attribute: AttributeContext, rules: Sequence[Rule], settings: Settings, request: CheckRequest = EVERYTHING
+) -> list[Finding]:
+    """Returns the findings of an attribute, with the fixes that work. Offsets count from the start of its section."""
+    off = {rule.code for rule in rules if not rule.is_on(settings)}
+    at_call = call_violations(attribute, rules, off)
+    found = [*one_per_traversal(violations(attribute, rules, off), settings), *at_call]
+    mistakes = [reported for reported in found if reported.is_mistake and not reported.rule.is_about_spelling]
+    for rule in rules:
+        if isinstance(rule, LatentRule) and rule.severity_in(settings).reaches(settings.level):
+            found += latent_violations(attribute, rule)
+    if attribute.placed.is_fragment:
+        found = [reported for reported in found if _holds_outside_blocks(reported.rule)]
+    if request.within:
+        found = [reported for reported in found if _span(reported.violation).touches(request.within)]
+    # Drop a violation if its cause is in a child module, and the user has disabled the rule that reports the cause.
+    # A rule that `--select` merely leaves out (`settings.unselected`) doesn't count as disabled.
+    # Nor does a rule that's only off with its group.
+    disabled = off.intersection(settings.rules) - settings.unselected
+    found = [reported for reported in found if reported.child_code not in disabled]
+
+    # Group the violations by the `AttributeContext` in which to validate their fixes, because a fix has to be tried
+    # with values that make the old code fail. Usually that context is `attribute`, where variables only have types.
+    # But if `var.untyped[*].id` only fails because the default is a map, its fixes are tried with that default.
+    by_values: dict[AttributeContext, list[ReportedViolation]] = {}
+    for reported in found:
+        has_own_values = reported.is_about_written_shape or isinstance(reported.rule, LatentRule)
+        values = reported.violation.context.attribute if has_own_values else attribute
+        by_values.setdefault(values, []).append(reported)
+    findings = []
+    for values, group in by_values.items():
+        # Fixes that are built from a plan's values may reveal a key from tfvars, and are then dropped below.
+        # So validate all such fixes, not just the first: the message may need a later one.
+        depth = Depth.FULL if group[0].is_about_written_shape else request.depth
+        valid = valid_fixes(values, list(_with_wanted_fixes(group, request.fixes)), rules, depth)
+        for reported, fixes in zip(group, valid, strict=True):
+            finding = _finding(reported, list(_offered(fixes, reported)), settings)
+            if reported.child_violation and request.fixes is not Fixes.NONE:
+                finding = replace(finding, help_in_module=_help_in_module(reported.child_violation, rules))
+            if any(_leaves_mistake(finding, reported.violation, mistake) for mistake in mistakes):
+                finding = replace(finding, is_at_mistake=True)
+            findings.append(with_former_codes(finding, reported, settings))
+    # Drop the findings that are off under a former code, even though their own rule is on.
+    return [finding for finding in findings if finding.severity is not Severity.OFF]
+
+
+def _holds_outside_blocks(rule: Rule) -> bool:
+    """Returns whether a rule is about legacy, invalid or map splats.
+
+    Other rules could be wrong about a fragment, because the `count` of its missing block may guard the code.
+    """
+    return rule.is_about_spelling or (Topic.SOURCE in rule.topics and rule.severity.reaches(Severity.WARNING))
+
+
+def _leaves_mistake(finding: Finding, violation: Violation, mistake: ReportedViolation) -> bool:
+    """Returns whether a finding's fix would only respell or wrap the code that `mistake` calls wrong.
+
+    For example, if the default of `var.untyped` is a map, `join(",", var.untyped[*].id)` is no repair.
+    """
+    if Topic.LEGACY in finding.topics:
+        return violation.context.span().touches(_span(mistake.violation))
+    if Topic.SOURCE in finding.topics or Topic.SOURCE not in mistake.rule.topics:
+        return False
+    return mistake.is_about_written_shape and mistake.violation.context.text in (finding.replacement or "")
+
+
+def _with_wanted_fixes(found: Iterable[ReportedViolation], fixes: Fixes) -> Iterator[Violation]:
+    """Yields the violations, without the candidates that `fixes` excludes.
+
+    If one edit repairs several violations, only the first keeps its candidates, so the edit is validated once.
+    """
+    repaired: set[SharedCause] = set()
+    for reported in found:
+        violation = reported.violation
+        is_wanted = fixes is not Fixes.NONE
+        if violation.cause and violation.cause.has_repair:
+            is_wanted = fixes is Fixes.ALL and violation.cause not in repaired
+            repaired.add(violation.cause)
+        yield replace(violation, fixes=map(_sparing_broken_cause, violation.fixes) if is_wanted else ())
+
+
+def _sparing_broken_cause(candidate: Candidate) -> Candidate:
+    """Makes the fix of a cause manual if it edits an attribute that doesn't parse, such as a half-typed local."""
+    if isinstance(candidate, CauseFix) and candidate.fix and candidate.context.placed.attribute.value is None:
+        return replace(candidate, fix=manual(candidate.fix))
+    return candidate
+
+
+def _offered(fixes: Iterable[Fix], reported: ReportedViolation) -> Iterator[Fix]:
+    """Yields the fixes that can't reveal text from a tfvars file.
+
+    An automatic fix becomes `MANUAL` if the code only fails because a default or a tfvars value has the wrong shape,
+    since a caller may pass another. So does a fix in a broken attribute or a fragment, whose meaning is only a guess.
+    """
+    placed = reported.violation.context.placed
+    is_broken = placed.attribute.value is None or placed.is_fragment
+    for fix in fixes:
+        if not may_write(fix.original, fix.replacement, reported.violation.context.attribute):
+            continue
+        is_automatic = fix.is_safe or fix.applicability.is_opt_in
+        if is_automatic and (is_broken or reported.is_about_written_shape):
+            yield replace(fix, applicability=Applicability.MANUAL)
+        else:
+            yield fix
+
+
+def _help_in_module(violation: Violation, rules: Sequence[Rule]) -> str | None:
+    """Returns the advice for a failure in a called module, validated with the values of the call."""
+    attribute = violation.context.attribute
+    (fixes,) = valid_fixes(attribute, [violation], rules, Depth.ADVICE)
+    for fix in fixes:
+        if fix.applicability is not Applicability.GUESS and may_write(fix.original, fix.replacement, attribute):
+            return fix.advice(width=MAX_ADVICE)
+    return None
+
+
+def _finding(reported: ReportedViolation, fixes: Sequence[Fix], settings: Settings) -> Finding:
+    violation = reported.violation
+    subject = violation.subject
+    here = [fix for fix in fixes if fix.local is None]
+    return Finding(
+        reported.rule.code,
+        reported.rule.severity_in(settings, reported.severity),
+        _span(violation),
+        _message(reported),
+        fixes=tuple(fix for fix in here if fix.applicability is not Applicability.GUESS),
+        guesses=tuple(fix for fix in here if fix.applicability is Applicability.GUESS),
+        fix_elsewhere=next((fix for fix in fixes if fix.local), None),
+        topics=reported.rule.topics,
+        is_about_written_shape=reported.is_about_written_shape,
+        assumes_defaults=reported.assumes_defaults,
+        cause=violation.cause,
+        as_cause=_as_cause(reported),
+        origin=violation.origin or next(iter(violation.variables), None),
+        tfvars_values=tuple(sorted(tfvars_values(violation.context.module, violation.variables))),
+        anchor=violation.context.placed.start,
+        unfinished_name_end=subject.unfinished_name_end if isinstance(subject, FailureSite) else None,
+    )
+
+
+def _message(reported: ReportedViolation) -> Message:
+    violation = reported.violation
+    catch = None
+    if violation.explains and not violation.is_static:
+        catch = describe_catch(FailureSite(violation.context.attribute, violation.explains[0]))
+    return Message(
+        violation.message,
+        condition=violation.condition,
+        catch=catch,
+        files=tfvars_files(violation.context.module, violation.variables),
+        defaults=violation.variables,
+        needs_arguments=reported.world is World.PLAN and not violation.variables,
+    )
+
+
+def _as_cause(reported: ReportedViolation) -> SharedCause | None:
+    violation = reported.violation
+    is_failure = reported.blamed is not None or (reported.is_mistake and bool(violation.operations))
+    return cause_at(violation.context) if is_failure or violation.is_wrong_shape else None
+
+
+def _span(violation: Violation) -> Span:
+    if violation.span:
+        return violation.span
+    if isinstance(violation.subject, Splat):
+        return violation.subject.span
+    return violation.context.span()
+
+
+def is_trivial(module: Module, placed: PlacedAttribute) -> bool:
+    """Returns whether to skip an attribute without parsing it.
+
+    Most literals are skipped, because `terraform validate` already reports a literal of the wrong type.
+    A `type` or `default` can't refer to anything, so it's only checked if it may contain a splat.
+    """
+    attribute = placed.attribute
+    if is_constant(placed):
+        return "*" not in attribute.text
+    if attribute.name in ("count", "for_each"):
+        # Rules have advice even for a literal here, such as `toset` for `for_each = ["a", "b"]`.
+        return False
+    if (call := called_name(placed)) and module.child(call):
+        # Check even the literal arguments of a module call, because `enabled = false` can make the child module fail.
+        return False
+    return attribute.is_literal

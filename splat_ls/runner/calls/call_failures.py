@@ -1,0 +1,217 @@
+"""Evaluates a child module with the arguments of its call, and collects the failures.
+
+If the instances of a call get different arguments, each instance is evaluated separately. Blocks that the arguments
+switch off are skipped. Nested calls are followed recursively, and each failure records the path of calls to it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from enum import Enum
+from functools import partial
+from typing import Final
+
+from splat_ls.base.record import Record, replace
+from splat_ls.hcl.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.hcl.value.failure import Failure, FailureKind, Stops
+from splat_ls.hcl.value.value import Tristate
+from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
+from splat_ls.lint.failures.unexpected_failures import is_assertion, is_intended
+from splat_ls.runner.calls.call_path import CallStep, ChildAttribute
+from splat_ls.terraform.index.declaration import called_name, is_constant, owner_address
+from splat_ls.terraform.module.block_scope import repeating_blocks
+from splat_ls.terraform.module.known_instances import known_instances
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.semantic.context import AttributeContext
+
+_EVALUATED_BLOCKS: Final = frozenset(
+    {"check", "data", "ephemeral", "locals", "module", "output", "resource", "variable"}
+)
+_MAX_CALLS: Final = 25
+"""The most instances of a `module` block to evaluate one by one. Each costs an evaluation of the whole child."""
+
+
+class Evidence(Enum):
+    """How certain a failure has to be in order to be collected."""
+
+    CERTAIN = "the failure is definitely reached"
+    WRONG_TYPE = "the failure is certain, or is a type error that happens whenever its block or loop runs"
+    POSSIBLE = "the failure may be reached and isn't caught, which is enough to reject a fix"
+
+    def reaches(self, attribute: AttributeContext) -> bool:
+        """Returns whether an attribute is evaluated with the certainty that this level requires."""
+        if self is Evidence.CERTAIN:
+            return attribute.is_surely_evaluated
+        return attribute.reach is not Tristate.NO
+
+    def accepts(self, failure: Failure | None) -> bool:
+        if failure is None:
+            return False
+        if self is Evidence.POSSIBLE:
+            return failure.stops > Stops.NEVER
+        if self is Evidence.CERTAIN or failure.kind not in (FailureKind.TYPE, FailureKind.ATTRIBUTE):
+            return failure.is_certain
+        # `WRONG_TYPE` accepts a type error even if a loop or block around the error may be empty.
+        # `WRONG_TYPE` rejects an error under `try` or an unknown condition, because the module may handle several types
+        # on purpose. For example, `try(upper(var.id), var.id[0])` takes a string or a list.
+        return failure.stops >= Stops.WITH_ANY_ELEMENT
+
+
+class ChildFailure(Record):
+    """A failure in a called module."""
+
+    attribute: ChildAttribute
+    failure: Failure
+    is_certain: bool
+    """Whether the failing code and all calls that lead to it are definitely reached."""
+    context: AttributeContext | None = None
+    """The attribute with the values of the call. None while the failure is cached.
+
+    A context refers to its module, which holds the cache. Caching the context would thus make a reference cycle. The
+    server rarely collects cycles, so each edit would leave an outdated `Module` in memory.
+    """
+
+    @property
+    def site(self) -> FailureSite:
+        assert self.context
+        return FailureSite(self.context, self.failure)
+
+    def with_context(self, caller: Module) -> ChildFailure:
+        """Restores the `context` of a cached failure.
+
+        `caller` is the module that makes the first call in `attribute.calls`. Pass a variant that has the values of a
+        plan, such as `module.in_plan`, because the call's arguments are evaluated in `caller`.
+        """
+        return replace(self, context=self.attribute.evaluated_from(caller))
+
+    @property
+    def identity(self) -> Hashable:
+        """A key that's equal for the same failing operation, whichever instance or path of calls leads to it."""
+        return self.attribute.placed, self.failure.operation
+
+    @property
+    def in_called_module(self) -> ChildFailure:
+        return replace(self, attribute=self.attribute.in_called_module)
+
+    def behind(self, call: CallStep) -> ChildFailure:
+        return replace(self, attribute=self.attribute.behind(call))
+
+    def recurs_from(self, module: Module) -> Failure | None:
+        """Returns the failure if it also happens when `module` makes the calls, and otherwise None.
+
+        `module` is a variant of the module in which the failure's path of calls starts.
+        """
+        return self.site.recurs_in(self.attribute.evaluated_from(module))
+
+
+def failures_in_call(argument: AttributeContext, evidence: Evidence, budget: int = _MAX_CALLS) -> list[ChildFailure]:
+    """Returns the failures in a call's child module and its descendants.
+
+    `argument` is any argument of the `module` block, with the values of a plan.
+    The path of each failure starts with this call.
+    With `Evidence.CERTAIN`, only pass a call that's known to have an instance.
+    `budget` is how many instances of calls may be evaluated one by one.
+    """
+    child = argument.child
+    if child is None or argument.called is None:
+        return []
+    calls = _instances(argument, budget)
+    inner_budget = budget // len(calls)
+    found: list[ChildFailure] = []
+    for call in calls:
+        find = partial(_failures, child, call.called_by(argument.module), evidence, inner_budget)
+        failures = call.shared(argument.module, (_failures, evidence, inner_budget), find)
+        found += [failure.behind(call).with_context(argument.module) for failure in failures]
+    if argument.reach is not Tristate.YES and evidence is not Evidence.POSSIBLE:
+        # The call might not have any instances, so none of its failures is certain. Only type errors still matter.
+        wrong_types = [failure for failure in found if failure.site.failure.kind.is_about_type]
+        found = [replace(failure, is_certain=False) for failure in wrong_types]
+    return _distinct(found)
+
+
+def _instances(argument: AttributeContext, budget: int) -> list[CallStep]:
+    """Returns one `CallStep` per instance if the arguments read `each` or `count`, or else one for the whole call.
+
+    A call whose instances are unknown, or more than `budget`, also gets just one.
+    """
+    block = argument.placed.blocks[0]
+    instances = known_instances(argument.module, argument.placed)
+    if 0 < len(instances) <= budget and any(map(instances[0].is_read_by, attributes_in(block))):
+        return [CallStep(block, instance.keys) for instance in instances]
+    return [CallStep(block)]
+
+
+def _failures(child: Module, called: Module, evidence: Evidence, budget: int) -> list[ChildFailure]:
+    """Returns the failures in `called`, which is `child` with the arguments of a call. Their `context` is None."""
+    found: list[ChildFailure] = []
+    for attribute in _reached_attributes(child, called, evidence):
+        if _is_source(attribute.placed):
+            found += [replace(inner, context=None) for inner in failures_in_call(attribute, evidence, budget)]
+        elif _may_fail(child, attribute.placed):
+            failures = [site.failure for site in failure_sites(attribute) if _is_unexpected(site, evidence)]
+            found += [ChildFailure(ChildAttribute(attribute.placed), own, own.is_certain) for own in failures]
+    return _distinct(found)
+
+
+def _reached_attributes(child: Module, called: Module, evidence: Evidence) -> Iterator[AttributeContext]:
+    """Yields the attributes of `called`, skipping the blocks that are switched off."""
+    unreached: set[Block] = set()
+    for blocks, attributes in _attributes_by_instances(child).items():
+        if not unreached.isdisjoint(blocks):
+            continue
+        if evidence.reaches(AttributeContext(called, attributes[0])):
+            yield from (AttributeContext(called, placed) for placed in attributes)
+        else:
+            unreached.add(blocks[-1])
+
+
+def _may_fail(child: Module, placed: PlacedAttribute) -> bool:
+    """Returns whether some call of `child` could make an attribute fail. All calls share the cached answer."""
+    return AttributeContext(child, placed).cached(_may_fail, lambda attribute: attribute.inference.may_fail)
+
+
+def _is_unexpected(site: FailureSite, evidence: Evidence) -> bool:
+    if not evidence.accepts(site.failure) or is_assertion(site):
+        return False
+    return evidence is Evidence.POSSIBLE or not is_intended(site)
+
+
+def _distinct(failures: Sequence[ChildFailure]) -> list[ChildFailure]:
+    """Returns each failure once, although many instances and paths of calls can lead to it."""
+    distinct: dict[Hashable, ChildFailure] = {}
+    for failure in failures:
+        distinct.setdefault(failure.identity, failure)
+    return list(distinct.values())
+
+
+def _is_source(placed: PlacedAttribute) -> bool:
+    return placed.attribute.name == "source" and called_name(placed) is not None
+
+
+def _attributes_by_instances(module: Module) -> Mapping[tuple[Block, ...], Sequence[PlacedAttribute]]:
+    """Returns the attributes of `module` that a caller's arguments could make fail, grouped by `repeating_blocks`.
+
+    Literals are left out, except for the `source` of a `module` block, where `_failures` follows the nested call.
+    All attributes of a group are evaluated for the same instances, so if one of them is reached, all of them are.
+    """
+
+    def find() -> dict[tuple[Block, ...], list[PlacedAttribute]]:
+        groups: dict[tuple[Block, ...], list[PlacedAttribute]] = {}
+        for placed in _evaluated_attributes(module):
+            if _is_source(placed) or not (is_constant(placed) or placed.attribute.is_literal):
+                groups.setdefault(repeating_blocks(placed), []).append(placed)
+        return groups
+
+    return module.cached(_attributes_by_instances, find) or {}
+
+
+def _evaluated_attributes(module: Module) -> Iterator[PlacedAttribute]:
+    """Yields the attributes that a plan evaluates, unless an override file may have replaced them."""
+    for tree in module.files.values():
+        for section in tree.sections:
+            if section.block is None or section.block.type not in _EVALUATED_BLOCKS:
+                continue
+            for placed in section.attributes():
+                owner = module.declaration(owner_address(placed))
+                if section.block.type == "check" or (owner and not owner.is_overridden):
+                    yield placed

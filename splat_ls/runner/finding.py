@@ -1,0 +1,151 @@
+"""Findings, as editors and the command line get them."""
+
+from __future__ import annotations
+
+from typing import Final, TypeAlias
+
+from splat_ls.base.record import Record, replace
+from splat_ls.base.span import Offset, Span
+from splat_ls.hcl.syntax.nodes import For
+from splat_ls.hcl.value.value import Provenance
+from splat_ls.lint.failures.shared_cause import SharedCause
+from splat_ls.lint.fixes.fix import MAX_LINE, Applicability, Fix
+from splat_ls.lint.rule import Topic
+from splat_ls.lint.settings import Severity
+from splat_ls.runner.message import Message
+from splat_ls.terraform.module.locations import FailingCode, FilePlace, Origin, TfvarsValue
+
+_MAX_TFVARS_NOTES: Final = 3
+"""The maximum number of notes about tfvars values. A message has the same limit for the tfvars files it names."""
+
+
+class Finding(Record):
+    """A problem in the code."""
+
+    code: str
+    severity: Severity
+    span: Span
+    parts: Message
+    fixes: tuple[Fix, ...] = ()
+    """The preferred fix comes first. Its replacement is shown with the message."""
+    origin: Origin | None = None
+    """A related location, such as the declaration of the failing value. It becomes the first of the `notes`."""
+    anchor: Offset = 0
+    """The start of the attribute that contains the finding.
+
+    An ignore comment for the attribute's first line also hides the finding. That's needed for a finding inside a
+    heredoc, where no comment can be written.
+    """
+    former_codes: tuple[str, ...] = ()
+    """The codes that earlier versions may have used. Ignore comments and baseline entries for them still apply."""
+    unfinished_name_end: Offset | None = None
+    """The end of an unknown name that the author may still be typing, such as `var.li` in a module with `var.list`."""
+    guesses: tuple[Fix, ...] = ()
+    """Fixes that are too uncertain to be advice."""
+    fix_elsewhere: Fix | None = None
+    """The fix of the cause, if that's a local in another file. Only an editor can apply it."""
+    topics: tuple[Topic, ...] = ()
+    is_about_written_shape: bool = False
+    """Whether the code only fails because a default or a tfvars value has the wrong type, such as a map for a list."""
+    assumes_defaults: bool = False
+    """Whether the finding relies on defaults alone, and so may go away when the variables are set."""
+    cause: SharedCause | None = None
+    """The root cause, if other findings can share it."""
+    other_uses: tuple[Finding, ...] = ()
+    """The other findings in the file with the same `cause`, which were merged into this finding."""
+    as_cause: SharedCause | None = None
+    """Identifies the reported expression itself as a cause. `cause` may be elsewhere, such as in a local.
+
+    If the expression also makes a call to the module fail, the caller's finding can have this value as its `cause`.
+    An ignore comment or baseline entry for this finding then hides the caller's finding too (see `uses.py`).
+    """
+    help_in_module: str | None = None
+    """For a finding at a module call, a replacement for the child module's failing code. It's shown, never applied."""
+    tfvars_values: tuple[TfvarsValue, ...] = ()
+    """The tfvars values that cause the failure."""
+    is_at_mistake: bool = False
+    """Whether another finding calls the same code wrong, so that a new spelling or a wrapper won't help."""
+    place_in_type: str | None = None
+    """For a finding in a tfvars file, the path to the value, such as `var.hosts[*].port`.
+
+    Reports and baselines use the path instead of the source line, which may be secret.
+    """
+
+    @property
+    def message(self) -> str:
+        return str(self.parts)
+
+    @property
+    def menu(self) -> tuple[Fix, ...]:
+        """All fixes that an editor offers."""
+        return self.fixes + self.guesses
+
+    @property
+    def advice(self) -> Fix | None:
+        """The fix that the message recommends."""
+        return self.fixes[0] if self.fixes and not self.is_at_mistake else None
+
+    @property
+    def replacement(self) -> str | None:
+        return self.fixes[0].replacement if self.fixes else None
+
+    @property
+    def safe_fix(self) -> Fix | None:
+        return next((fix for fix in self.fixes if fix.is_safe), None)
+
+    @property
+    def best_fix(self) -> Fix | None:
+        """The fix that `fix --unsafe` applies, or None if the author has to decide.
+
+        That's the first fix if it's `UNSAFE`, because the message names that fix. Otherwise, it's the `SAFE` fix.
+        """
+        if self.fixes and self.fixes[0].applicability is Applicability.UNSAFE:
+            return self.fixes[0]
+        return self.safe_fix
+
+    @property
+    def notes(self) -> list[tuple[str, Origin]]:
+        """The related locations, as `(introductory words, location)`."""
+        origins: list[Origin] = [self.origin] if self.origin else []
+        origins += self.tfvars_values[:_MAX_TFVARS_NOTES]
+        return [(_introduction(origin), origin) for origin in origins]
+
+    @property
+    def full_message(self) -> str:
+        """The message with its replacement, for editors, which show one line."""
+        if not self.advice:
+            return self.message
+        # Never shorten the name that a rule such as `unknown-name` suggests, because the author may have to type it.
+        width = None if Topic.NAMES in self.topics else MAX_LINE - len(self.message)
+        return f"{self.message}: use {self.advice.advice(width)}"
+
+    def shifted(self, by: Offset) -> Finding:
+        fixes = tuple([fix.shifted(by) for fix in self.fixes])
+        guesses = tuple([fix.shifted(by) for fix in self.guesses])
+        name_end = None if self.unfinished_name_end is None else self.unfinished_name_end + by
+        return replace(
+            self,
+            span=self.span.shifted(by),
+            fixes=fixes,
+            guesses=guesses,
+            anchor=self.anchor + by,
+            unfinished_name_end=name_end,
+            other_uses=tuple([use.shifted(by) for use in self.other_uses]),
+        )
+
+
+PlacedFinding: TypeAlias = tuple[Offset, Finding]
+"""`(start of a section, finding)`. The finding's offsets are relative to the section."""
+
+
+def _introduction(origin: Origin) -> str:
+    match origin:
+        case FailingCode():
+            return "The module fails"
+        case FilePlace():
+            return origin.introduction
+        case Provenance():
+            return f"The value comes from the {'`for`' if isinstance(origin.node, For) else 'splat'}"
+        case TfvarsValue():
+            return f"`{origin.variable}` is set"
+    return f"`{origin}` is declared"

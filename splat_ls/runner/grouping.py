@@ -1,0 +1,89 @@
+"""Merges the findings in a file that share a cause. Each of those findings is called a *use* of the cause.
+
+Grouping comes last, after the findings of disabled rules are dropped.
+
+One use is chosen to stand for all, and its fix has to repair them all. That's either a single edit of the cause, or the
+combined edits of the uses.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from typing import TypeAlias
+
+from splat_ls.base.record import replace
+from splat_ls.base.span import Offset
+from splat_ls.lint.failures.shared_cause import SharedCause
+from splat_ls.lint.fixes.fix import Applicability, Fix, compatible
+from splat_ls.lint.settings import Severity
+from splat_ls.runner.finding import Finding, PlacedFinding
+
+Repair: TypeAlias = Callable[[Offset, Finding], Finding]
+"""A callback that builds the fixes for a finding's cause, and returns the finding with those fixes.
+
+The `Offset` is the start of the finding's section.
+"""
+
+
+def group_key(section_start: Offset, cause: SharedCause) -> Hashable:
+    """Returns a key that's equal for the uses of a cause in a file.
+
+    A cause without an `address` is only unique within its top-level block, so its key includes `section_start`.
+    """
+    return cause if cause.address else (section_start, cause)
+
+
+def by_cause(found: Iterable[PlacedFinding]) -> list[list[PlacedFinding]]:
+    """Returns the uses of each cause. A finding without a shared cause is a group of its own."""
+    groups: dict[Hashable, list[PlacedFinding]] = {}
+    for number, (start, finding) in enumerate(found):
+        key = group_key(start, finding.cause) if finding.cause else number
+        groups.setdefault(key, []).append((start, finding))
+    return list(groups.values())
+
+
+def one_for_all(uses: Sequence[PlacedFinding], repair: Repair) -> PlacedFinding:
+    """Merges `uses` into one finding, which has their highest severity and the fixes for all of them."""
+    start, first = min(uses, key=_rank)
+    if first.cause is None:
+        return start, first
+    others = [finding.shifted(section - start) for section, finding in uses if finding is not first]
+    if first.cause.has_repair:
+        first = repair(start, first)
+    elif others:
+        other_fixes = [other.fixes[0] if other.fixes else None for other in others]
+        first = replace(first, fixes=tuple(_joined(fix, other_fixes) for fix in first.fixes))
+
+    severity = first.severity
+    # Take the highest severity. Otherwise, `--fail-level error` would miss an error that's merged into a warning.
+    for other in others:
+        if other.severity.reaches(severity):
+            severity = other.severity
+    other_files = [file for other in others for file in (*other.parts.files, *other.parts.other_files)]
+    parts = first.parts.also_with(other_files)
+    return start, replace(first, parts=parts, severity=severity, other_uses=tuple(others))
+
+
+def _rank(use: PlacedFinding) -> tuple[bool, ...]:
+    """Ranks the uses of a cause, best first. Prefers warnings and errors, and then a finding at the cause itself."""
+    _, finding = use
+    is_at_cause = finding.cause is not None and finding.cause.is_here
+    is_hint = finding.severity is Severity.HINT
+    is_below_warning = not finding.severity.reaches(Severity.WARNING)
+    return is_hint, is_below_warning, not is_at_cause
+
+
+def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
+    """Returns `fix` with the edits of `others` added. `others` has None for a use without a fix.
+
+    The result only stays automatic if every other use has a fix with the same applicability.
+    """
+    whole = replace(fix, edits=compatible([fix, *others]))
+    included = [part for part in (fix, *others) if part and part.edits[0] in whole.edits]
+    if len(included) > 1:
+        remarks = filter(None, (fix.remark, f"fixes {len(included)} uses"))
+        whole = replace(whole, remark=", ".join(remarks))
+    are_alike = all(other and other.applicability is fix.applicability for other in others)
+    if fix.applicability.is_opt_in and not are_alike:
+        return replace(whole, applicability=Applicability.MANUAL)
+    return whole

@@ -1,0 +1,139 @@
+"""Checks the values in a tfvars file against the types of their variables, as if the file were a call."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from functools import cache, partial
+
+from splat_ls.base.record import replace
+from splat_ls.base.span import Span
+from splat_ls.hcl.syntax.nodes import ObjectItem
+from splat_ls.hcl.syntax.parse_errors import ParseError, ParseErrorKind
+from splat_ls.hcl.syntax.tree import Tree
+from splat_ls.lint.failures.failure_site import FailureSite
+from splat_ls.lint.fixes.fix import Fix
+from splat_ls.lint.messages.redaction import place_in_type
+from splat_ls.lint.rule import Rule, TfvarsRule
+from splat_ls.lint.settings import Settings
+from splat_ls.runner.file_checker import comments_in, unsuppressed
+from splat_ls.runner.finding import Finding, PlacedFinding
+from splat_ls.runner.grouping import by_cause
+from splat_ls.runner.message import Message
+from splat_ls.runner.suppression import Suppressions
+from splat_ls.runner.syntax_checker import syntax_findings
+from splat_ls.terraform.index.data_tree import ReadError
+from splat_ls.terraform.index.declaration import tfvars_address
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
+
+
+def check_tfvars(
+    path: str, module: Module, settings: Settings, rules: Sequence[Rule], typed_in: Collection[str]
+) -> Iterator[tuple[Finding, Span]]:
+    """Yields the findings of a tfvars file, each with the span of its variable's `type`.
+
+    Only the variables whose `type` is in one of the files `typed_in` are checked.
+    An ignore comment at a variable's `type` hides the findings for that variable in all tfvars files.
+    """
+    tree = module.sources.tfvars.get(path)
+    if tree is None or not tree.sections:
+        return
+    comments_of = cache(partial(comments_in, rules=rules))
+    for placed in tree.sections[0].attributes():
+        value = AttributeContext(module, placed)
+        written_type = _locate_type(module, value.child_variable, typed_in)
+        if written_type is None or _is_replaced(value, path):
+            continue
+        type_path, type_span = written_type
+        at_type = comments_of(module.sources.index.trees[type_path])
+        for uses in by_cause((0, finding) for finding in _findings(value, settings, rules, comments_of(tree))):
+            _, first = uses[0]
+            offsets = [placed.start, *(use.span.start for _, use in uses)]
+            if not comments_of(tree).hides(first.code, offsets) and not at_type.hides(first.code, [type_span.start]):
+                # Clear the cause, which only served to group the findings within this value.
+                yield replace(first, cause=None), type_span
+
+
+def unreadable_tfvars(
+    tree: Tree, error: ReadError, settings: Settings, rules: Sequence[Rule]
+) -> tuple[PlacedFinding, ...]:
+    """Returns the finding that underlines the broken line of a tfvars file, unless it's hidden."""
+    line = tree.document.line_span((error.line or 1) - 1)
+    code = Span(line.end - len(tree.text[line.start : line.end].lstrip()), line.end)
+    errors = [ParseError(ParseErrorKind.VALUE, code, error.reason, anchor=code.start)]
+    return unsuppressed(list(syntax_findings(errors, rules, settings)), tree, rules)
+
+
+def _locate_type(module: Module, address: str, files: Collection[str]) -> tuple[str, Span] | None:
+    """Returns `(path, span)` of a variable's effective `type` after overrides, or None if that's outside `files`."""
+    index = module.sources.index
+    variable = index.declaration(address)
+    if variable is None or variable.typed is None or variable.is_broken:
+        return None
+    for written in index.written(address):
+        if written.path not in files:
+            continue
+        for placed in written.section.attributes():
+            if placed.attribute is variable.arguments["type"]:
+                span = AttributeContext(module, placed).root.short_span
+                return written.path, span.shifted(index.trees[written.path].start_of[written.section])
+    return None
+
+
+def _is_replaced(value: AttributeContext, path: str) -> bool:
+    """Returns whether a later tfvars file overrides `value` in every plan, so the engines never check its type.
+
+    Only the files that every plan loads are compared: `a.auto.tfvars` overrides `terraform.tfvars`. An environment such
+    as `prod.tfvars` isn't in `index.trees`, so its values never count as replaced.
+    """
+    index = value.module.sources.index
+    last = index.declaration(tfvars_address(value.child_variable))
+    return path in index.trees and (last is None or last.arguments.get("value") is not value.placed.attribute)
+
+
+def _findings(
+    value: AttributeContext, settings: Settings, rules: Sequence[Rule], comments: Suppressions
+) -> list[Finding]:
+    """Returns the findings of one variable's value, in source order."""
+    findings = []
+    for rule in rules:
+        if not isinstance(rule, TfvarsRule) or not rule.is_on(settings):
+            continue
+        for violation in rule.check_tfvars(value):
+            fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
+            place = place_in_type(violation.context)
+            if isinstance(violation.subject, FailureSite):
+                # Let an ignore comment on an object's first line hide the object's `type-mismatch`, even if the finding
+                # underlines a misspelled required key further down. Earlier releases underlined the first line, so
+                # that's where existing ignore comments are.
+                if comments.hides(rule.code, [_short_span(violation.context).start]):
+                    continue
+            elif fixes:
+                # The only other violation with a fix is a typo in an optional key, which the engines silently drop.
+                # Append the correct spelling of the key to `place`, which identifies the finding in a baseline.
+                # Otherwise, all undeclared keys of an object would have the same `place`.
+                # A baseline entry for one of those keys could then hide a new typo.
+                place += f".{fixes[0].replacement}"
+            finding = Finding(
+                rule.code,
+                rule.severity_in(settings, violation.severity),
+                violation.span or _short_span(violation.context),
+                Message(violation.message),
+                fixes=fixes,
+                origin=value.child_variable,
+                anchor=value.placed.start,
+                cause=violation.cause,
+                place_in_type=place,
+            )
+            findings.append(finding)
+    return sorted(findings, key=lambda finding: finding.span)
+
+
+def _short_span(entry: NodeContext) -> Span:
+    """Returns the span to underline for a value. For a multiline value, that's its key, or else its first bracket."""
+    if "\n" not in entry.text or entry.consumer is None:
+        return entry.short_span
+    if isinstance(entry.consumer, ObjectItem):
+        return entry.span(entry.consumer.key)
+    start = entry.span().start
+    return Span(start, start + 1)
