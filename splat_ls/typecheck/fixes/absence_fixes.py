@@ -4,29 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from splat_ls.base.span import Span
 from splat_ls.hcl.syntax.nodes import (
     Binary,
     Call,
-    Conditional,
-    For,
-    IndexStep,
     Traversal,
     Tuple,
     Unary,
-    reads_loop,
 )
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
-from splat_ls.lint.fixes.replace import replace_node, with_replaced, without_brackets
+from splat_ls.lint.fixes.nulls import null_filter_fix, refuses_null
+from splat_ls.lint.fixes.replace import replace_node, without_brackets
 from splat_ls.lint.heuristics.switches import has_at_most_one, is_switch
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.readers import direct_uses, final_uses, parameter_for
-from splat_ls.terraform.semantic.references import BlockReference, prefix
-from splat_ls.terraform.semantic.splats import Splat, plain_splat
+from splat_ls.terraform.semantic.readers import direct_uses, final_uses
+from splat_ls.terraform.semantic.references import BlockReference
+from splat_ls.terraform.semantic.splats import plain_splat
 
 
 def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
@@ -100,58 +96,3 @@ def null_collection_fix(context: NodeContext) -> Fix | None:
     """Returns the fix that falls back to an empty collection, as in `length(coalesce(var.names, []))`."""
     empty = "{}" if context.value().is_map else "[]"
     return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})"))
-
-
-def null_filter_fix(context: NodeContext, site: FailureSite) -> Fix | None:
-    """Returns the fix that adds `if s.health != null` to `[for s in var.services : s.health.path]`.
-
-    `context` is the traversal that fails. The filter drops elements, so only the author can tell whether it's right.
-    """
-    if site.step is None or site.splat or not site.failure.actual.is_null:
-        return None
-    null = prefix(*site.position)
-    loop = next((loop for loop in reversed(context.enclosing_loops) if reads_loop(null, loop)), None)
-    if not isinstance(loop, For):
-        return None
-    whole = context.attribute.context_of(loop)
-    test = f"{context.one_line_of(null)} != null"
-    if loop.condition is None:
-        end = context.span(loop.body).end
-        if loop.grouping:
-            end += context.source_text[loop.body.end :].index("...") + len("...")
-        return replace_node(whole, with_replaced(whole, {Span(end, end): f" if {test}"}))
-
-    condition = whole.inside(loop.condition)
-    if condition.contains(context):
-        return None  # Older engines evaluate both sides of `&&`, so the test wouldn't protect the condition.
-    match condition.node:
-        case Conditional() | Binary(operator="||"):
-            test += f" && ({condition.text})"
-        case _:
-            test += f" && {condition.text}"
-    return replace_node(whole, with_replaced(whole, {condition.span(): test}))
-
-
-def null_splat_fix(splat: Splat) -> Fix | None:
-    """Returns the fix that writes `var.disks[*].size` as `coalesce(var.disks, [])[*].size`."""
-    if splat.site.outer:
-        # `coalesce` can't wrap the source of a nested splat, such as the `taints` in `var.pools[*].taints[*].key`.
-        return None
-    source = f"coalesce({splat.source_code}, [])"
-    match splat.site.rest:
-        case ():
-            return as_unsafe(replace_node(splat.context, f"{source}[*]{splat.each_code}"))
-        case (IndexStep(), *_):
-            # An empty list doesn't help if the result is indexed, as in `var.disks.*.size[0]`.
-            return None
-    # Keep the `.*` and replace only the source, because later steps apply to the splat's whole result.
-    # An example is the `[*]` in `var.disks.*.size[*]`.
-    return as_unsafe(replace_node(splat.context, source, splat.site.source))
-
-
-def refuses_null(context: NodeContext) -> bool:
-    """Returns whether a node is a function argument that must not be null."""
-    if context.consuming_function in ("format", "formatlist"):
-        return True  # Their signatures allow null, but formatting null with `%s` fails.
-    parameter = parameter_for(context)
-    return parameter is not None and not parameter.takes_null

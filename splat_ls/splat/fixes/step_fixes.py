@@ -1,0 +1,145 @@
+"""Fixes for a step that doesn't apply: an attribute of a list, an index of a set, or an index of each element."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from splat_ls.hcl.syntax.nodes import (
+    Call,
+    Expression,
+    For,
+    Traversal,
+    has_splat,
+)
+from splat_ls.hcl.syntax.unparse import bracketed_steps, equivalent_steps
+from splat_ls.hcl.value.type import Kind
+from splat_ls.lint.failures.failure_site import FailureSite
+from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, guess, manual, waiting_first
+from splat_ls.lint.fixes.indexes import FOR_EACH_ELEMENT, index_first, movable_indexes, move_one_index
+from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
+from splat_ls.lint.fixes.replace import replace_node, with_replaced
+from splat_ls.lint.heuristics.instance_keys import is_nested_block
+from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index
+from splat_ls.lint.heuristics.switches import has_at_most_one
+from splat_ls.terraform.semantic.references import definition, number_of, prefix
+from splat_ls.terraform.semantic.splat_site import SplatRole
+from splat_ls.terraform.semantic.splats import Splat, splats
+
+
+def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
+    """Yields the fixes for an attribute that's read from a list instead of its elements, as in `var.hosts.name`."""
+    context = site.context
+    node, at = site.position
+    collection = prefix(node, at)
+    code = context.placed.text_of(collection)
+    if site.name == "*":
+        # `list["*"]` is an attempt at a splat.
+        yield replace_node(context, "[*]", site.step)
+        return
+    if is_nested_by_wrong_index(context):
+        return  # The mistake is in the loop's source: `[for nic in x[*].nics[i][*] : nic.ip]`.
+    steps = equivalent_steps(node, context.source_text, at)
+    every = f"{code}[*]{steps}"
+    if site.splat and site.splat.site.marker in [splat.site.each_end for splat in splats(context)]:
+        # The `[*]` of `x.*.nics[*].ip` applies to the whole list, but is meant for each `nics`.
+        swapped = context.placed.text_of(node.source) + bracketed_steps(node, context.source_text)
+        yield replace_node(context, swapped, remark=FOR_EACH_ELEMENT)
+        return
+    if site.splat:
+        if is_nested_block(context, collection):
+            # Most nested blocks occur once, so prefer `[0]`, as in `x[*].root_block_device[0].volume_id`.
+            yield as_unsafe(replace_node(context, f"{code}[0]{steps}"))
+        # The author has to choose, because `x[*].nics.ip` may lack an index as well as a second `[*]`.
+        yield replace_node(context, every)
+        yield replace_node(context, f"flatten({every})")
+    else:
+        yield _steps_into_loop(site)
+        yield from own_element(context, collection, steps)
+        yield from likely_element(context, collection, steps)
+        for_all = replace_node(context, every)
+        # The fix is manual if the elements are maps that may lack the key `site.name`.
+        # Validation can't catch a wrong key, because a map's type allows any key.
+        # For a `list(map(string))`, `var.tags.keys` probably doesn't mean `var.tags[*].keys`.
+        each = site.failure.actual.each
+        may_lack_name = each.type.kind is Kind.MAP and site.name not in (each.names or ())
+        # It's also manual inside `length`. `length(var.hosts[*].nics)` counts hosts, but NICs may be meant.
+        yield for_all if may_lack_name or context.consuming_function == "length" else as_unsafe(for_all)
+        if _is_search(definition(context.module, collection)):
+            yield alternative(replace_node(context, f"one({every})"))
+        if site.failure.actual.length == 1:
+            yield as_unsafe(replace_node(context, f"{code}[0]{steps}"))
+        if Kind.SET in site.failure.actual.type.kinds:
+            # Offer `one` for a set, because `[0]` fails on sets.
+            yield replace_node(context, f"one({every})")
+    yield first_element(context, collection, steps)
+
+
+def _steps_into_loop(site: FailureSite) -> Fix | None:
+    """Returns the fix that writes `[for o in x : o.nics][0].ip` as `[for o in x : o.nics[0].ip]`."""
+    context = site.context
+    node, at = site.position
+    match node.source:
+        case For(braces=False, body=Traversal() as body) as loop if at == 1 and not has_splat(body):
+            steps = equivalent_steps(node, context.source_text, 0)
+            code = with_replaced(context.inside(loop), {context.span(body): context.placed.text_of(body) + steps})
+            return replace_node(context, code)
+    return None
+
+
+def _is_search(node: Expression | None) -> bool:
+    """Returns whether a list is a `for` with an `if`, which may be meant to find a single element."""
+    return isinstance(node, For) and node.condition is not None
+
+
+def set_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
+    """Yields the fixes for `set[0].id`."""
+    context = site.context
+    node, at = site.position
+    collection = prefix(node, at)
+    code = context.placed.text_of(collection)
+    steps = equivalent_steps(node, context.source_text, at + 1)
+    for_all = f"[*]{steps}" if steps else ""
+    is_first = number_of(node.steps[at]) == 0
+
+    if site.splat is None:
+        # `one` fails for several elements. As a heuristic, assume that a function's result, such as `toset(x[*].id)`,
+        # has several, unless its length is known to be 1.
+        is_converted = isinstance(definition(context.module, collection), Call)
+        only = replace_node(context, f"one({code}{for_all})")
+        if is_first and site.failure.actual.length == 1:
+            yield as_unsafe(only)
+        elif is_first and not is_converted:
+            # Any other set may have several elements too, so the fix is manual.
+            # For example, a certificate's `domain_validation_options` has an element for each domain name.
+            yield only
+        yield replace_node(context, f"tolist({code}){equivalent_steps(node, context.source_text, at)}")
+    yield guess(replace_node(context, code + for_all), "all elements")
+
+
+def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
+    """Yields the fixes for `x[*].id[0]`, where the index is meant for the list."""
+    splat = site.splat
+    assert splat
+    _, at = site.position
+    if earlier := movable_indexes(splat, before=at):
+        yield from move_one_index(splat, [*earlier, at])
+        return
+    fixes = waiting_first(_index_for_list(splat, at))
+    # In nested splats, such as `x[*].nics[*].ip[0]`, the index may be meant for either list.
+    yield from map(manual, fixes) if splat.site.outer else fixes
+
+
+def _index_for_list(splat: Splat, at: int) -> Iterator[Fix | None]:
+    """Yields the fixes that apply the index at step number `at` to the whole list, instead of each element."""
+    context = splat.context
+    source = splat.source_code
+    before = splat.steps_code(splat.site.marker + 1, at)
+    after = splat.steps_code(at + 1)
+    if splat.always_wraps:
+        # A single value needs neither the splat nor the index: `aws_vpc.main[*].id[0]` becomes `aws_vpc.main.id`.
+        yield as_unsafe(replace_node(context, source + before + after))
+    if splat.role is SplatRole.LIST and Kind.SET not in splat.source_value.type.kinds:
+        yield as_unsafe(index_first(splat, at))
+    yield as_unsafe(replace_node(context, f"({source}[*]{before}){splat.steps_code(at)}"))
+    if has_at_most_one(splat):
+        yield replace_node(context, f"one({source}[*]{before}{after})")
