@@ -21,8 +21,9 @@ from typing import Final
 from splat_ls.base.document import Document
 from splat_ls.base.record import Record
 from splat_ls.base.span import Offset, Span
+from splat_ls.base.suggestions import did_you_mean
 from splat_ls.hcl.syntax.lexer import Token, lex
-from splat_ls.runner.deprecations import current_code, did_you_mean
+from splat_ls.runner.deprecations import current_code
 
 _MARK: Final = re.compile(
     r"(?<![^\s\#/*])(?:"

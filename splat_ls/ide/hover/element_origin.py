@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.nodes import Call, Conditional, For, Object, Tuple, Variable
-from splat_ls.ide.hover.shape import value_noun
+from splat_ls.ide.values.shape import value_noun
 from splat_ls.splat.hover_phrases import each_element_of, elements, quoted_code
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.optional_collections import is_empty_collection, optional_collection

@@ -11,8 +11,8 @@ from splat_ls.base.markup import code_block, code_span, visible
 from splat_ls.hcl.syntax.unparse import one_line
 from splat_ls.hcl.value.pretty import lay_out
 from splat_ls.ide.hover.explanation import Explanation
-from splat_ls.ide.hover.shape import Shape
-from splat_ls.ide.hover.value_table import Cell, Words, table_lines
+from splat_ls.ide.values.shape import Shape
+from splat_ls.ide.values.value_table import Cell, Words, table_lines
 
 _WIDTH: Final = 76
 _HEIGHT: Final = 24

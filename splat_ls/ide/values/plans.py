@@ -23,8 +23,8 @@ from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.state import MAX_STEPS
 from splat_ls.hcl.value.type import UNKNOWN_TYPE
 from splat_ls.hcl.value.value import Tristate, Value, unknown_value
-from splat_ls.ide.hover.known_iterations import known_iterations, loops_read
-from splat_ls.ide.hover.value_table import Cell, Listing, Words
+from splat_ls.ide.values.known_iterations import known_iterations, loops_read
+from splat_ls.ide.values.value_table import Cell, Listing, Words
 from splat_ls.lint.messages.value_source import tfvars_files
 from splat_ls.terraform.module.inputs import variables_behind, variables_read
 from splat_ls.terraform.module.known_instances import MAX_LISTED, InstanceKeys, instances_read

@@ -26,8 +26,8 @@ from splat_ls.hcl.value.display import map_type_outline, type_outline, value_out
 from splat_ls.hcl.value.pretty import Group, Outline, in_call
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Value
-from splat_ls.ide.hover.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
-from splat_ls.ide.hover.value_table import Cell, Words
+from splat_ls.ide.values.plans import Planned, Plans, common_value, ends_up_secret, first_environment, may_be_missing
+from splat_ls.ide.values.value_table import Cell, Words
 from splat_ls.lint.heuristics.typos import attribute_names
 from splat_ls.lint.messages.phrases import as_clause
 from splat_ls.terraform.index.declaration import tfvars_address

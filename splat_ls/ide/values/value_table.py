@@ -17,7 +17,7 @@ from splat_ls.base.markup import visible
 from splat_ls.base.record import Record
 from splat_ls.hcl.value.display import string_code
 from splat_ls.hcl.value.pretty import Outline
-from splat_ls.ide.hover.difference import cut_rows, distinct_lines
+from splat_ls.ide.values.difference import cut_rows, distinct_lines
 from splat_ls.terraform.module.known_instances import InstanceKey, InstanceKeys, Keyless
 
 _NAMES_WIDTH: Final = 32
