@@ -23,11 +23,11 @@ def code_span(text: str) -> str:
     return f"{fence}{gap}{visible(text)}{gap}{fence}"
 
 
-def code_block(text: str, language: str) -> str:
-    """Returns `text` as a Markdown code block. The fence is longer than any run of backticks in `text`."""
+def code_block(text: str) -> str:
+    """Returns `text` as a Markdown block of Terraform code. The fence is longer than any run of backticks in `text`."""
     fence = _fence(text, 3)
     lines = "\n".join(map(visible, text.split("\n")))
-    return f"{fence}{language}\n{lines}\n{fence}"
+    return f"{fence}terraform\n{lines}\n{fence}"
 
 
 def _fence(text: str, least: int) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from enum import Enum
 from functools import partial
 from typing import Final
 
@@ -34,18 +33,11 @@ from splat_ls.terraform.semantic.context import AttributeContext
 from splat_ls.terraform.semantic.splats import Splat
 
 
-class Fixes(Enum):
-    """Which fixes are validated and offered."""
-
-    ALL = "all"
-    AT_USES = "all except the fixes that edit a shared cause, which are validated once, after grouping"
-    NONE = "none"
-
-
 class CheckRequest(Record):
     """Which findings of an attribute are wanted, and how far their fixes are validated."""
 
-    fixes: Fixes = Fixes.ALL
+    repairs_causes: bool = True
+    """If false, the fixes that edit a shared cause are left out. They're validated once, after grouping."""
     within: Span | None = None
     """If set, only the findings that touch this span are returned. That saves validating the other fixes."""
     depth: Depth = Depth.FULL
@@ -54,8 +46,8 @@ class CheckRequest(Record):
 
 
 EVERYTHING: Final = CheckRequest()
-WITHOUT_FIXES: Final = CheckRequest(Fixes.NONE)
-FOR_MESSAGES: Final = CheckRequest(Fixes.AT_USES, depth=Depth.ADVICE)
+WITHOUT_FIXES: Final = CheckRequest(depth=Depth.NONE)
+FOR_MESSAGES: Final = CheckRequest(repairs_causes=False, depth=Depth.ADVICE)
 
 
 class Unchecked(Record):
@@ -173,10 +165,10 @@ def check_attribute(
         # Fixes that are built from a plan's values may reveal a key from tfvars, and are then dropped below.
         # So validate all such fixes, not just the first: the message may need a later one.
         depth = Depth.FULL if group[0].is_about_written_shape else request.depth
-        valid = valid_fixes(values, list(_with_wanted_fixes(group, request.fixes)), rules, depth)
+        valid = valid_fixes(values, list(_with_wanted_fixes(group, request)), rules, depth)
         for reported, fixes in zip(group, valid, strict=True):
             finding = _finding(reported, list(_offered(fixes, reported)), settings)
-            if reported.child_violation and request.fixes is not Fixes.NONE:
+            if reported.child_violation and request.depth is not Depth.NONE:
                 finding = replace(finding, help_in_module=_help_in_module(reported.child_violation, rules))
             if any(_leaves_mistake(finding, reported.violation, mistake) for mistake in mistakes):
                 finding = replace(finding, is_at_mistake=True)
@@ -205,17 +197,17 @@ def _leaves_mistake(finding: Finding, violation: Violation, mistake: ReportedVio
     return mistake.is_about_written_shape and mistake.violation.context.text in (finding.replacement or "")
 
 
-def _with_wanted_fixes(found: Iterable[ReportedViolation], fixes: Fixes) -> Iterator[Violation]:
-    """Yields the violations, without the candidates that `fixes` excludes.
+def _with_wanted_fixes(found: Iterable[ReportedViolation], request: CheckRequest) -> Iterator[Violation]:
+    """Yields the violations, without the candidates that `request` excludes.
 
     If one edit repairs several violations, only the first keeps its candidates, so the edit is validated once.
     """
     repaired: set[SharedCause] = set()
     for reported in found:
         violation = reported.violation
-        is_wanted = fixes is not Fixes.NONE
+        is_wanted = request.depth is not Depth.NONE
         if violation.cause and violation.cause.has_repair:
-            is_wanted = fixes is Fixes.ALL and violation.cause not in repaired
+            is_wanted = is_wanted and request.repairs_causes and violation.cause not in repaired
             repaired.add(violation.cause)
         yield replace(violation, fixes=map(_sparing_broken_cause, violation.fixes) if is_wanted else ())
 

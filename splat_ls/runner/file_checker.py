@@ -14,7 +14,7 @@ from splat_ls.lint.failures.shared_cause import SharedCause
 from splat_ls.lint.fixes.fix import Applicability
 from splat_ls.lint.rule import Rule, Topic
 from splat_ls.lint.settings import Settings
-from splat_ls.runner.attribute_checker import CheckRequest, Fixes, Unchecked, try_check_attribute
+from splat_ls.runner.attribute_checker import CheckRequest, Unchecked, try_check_attribute
 from splat_ls.runner.finding import Finding, PlacedFinding
 from splat_ls.runner.grouping import Repair, by_cause, group_key, one_for_all
 from splat_ls.runner.name_checker import check_names
@@ -46,7 +46,9 @@ def check_file(
     all_unchecked: list[Unchecked] = []
     for start, section in zip(tree.starts, tree.sections, strict=False):
         for placed in section.attributes():
-            findings, unchecked = try_check_attribute(placed, file_module, rules, settings, CheckRequest(Fixes.AT_USES))
+            findings, unchecked = try_check_attribute(
+                placed, file_module, rules, settings, CheckRequest(repairs_causes=False)
+            )
             found += [(start, finding) for finding in findings]
             if unchecked:
                 all_unchecked.append(unchecked.shifted(start))
@@ -119,16 +121,13 @@ def _ignored_causes(tree: Tree, module: Module, rules: Sequence[Rule], *, is_chi
     ignored = set()
     for start, use in uses_in(tree, module, rules, touches=comments.covers):
         assert use.cause
-        if is_child:
-            # Any comment that hides a finding in the child module also hides the finding at the call.
-            hides = comments.hides
-        elif use.cause.is_switch:
+        # Any comment that hides a finding in a child module also hides the finding at the call.
+        hides = comments.hides
+        if use.cause.is_switch and not is_child:
             # Unlike other causes, a switched-off block is no mistake in itself, and many unrelated files may read it.
             # So an `ignore-file` in generated.tf doesn't hide a failing `web[0]` in main.tf.
             # But an `ignore` on a failing line is a deliberate decision about `web`, so it applies to all files.
             hides = comments.hides_line
-        else:
-            hides = comments.hides
         if _is_hidden(start, use, hides):
             ignored.add(group_key(start, use.cause))
     return ignored

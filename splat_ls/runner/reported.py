@@ -14,7 +14,7 @@ from splat_ls.base.record import Record, replace
 from splat_ls.lint.failures.absence import is_absence
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.plan_failures import deciding_variables
-from splat_ls.lint.failures.shared_cause import cause_in_variables
+from splat_ls.lint.failures.shared_cause import SharedCause, cause_in_variables
 from splat_ls.lint.failures.value_policy import is_written
 from splat_ls.lint.messages.phrases import as_clause, as_code
 from splat_ls.lint.messages.value_source import reads_only_defaults, tfvars_files
@@ -23,7 +23,6 @@ from splat_ls.lint.settings import Severity
 from splat_ls.runner.calls.blame import failing_entry
 from splat_ls.runner.calls.blamed_failures import BlamedFailure, is_wrong_splat_for_any_input, without_placeholders
 from splat_ls.runner.calls.call_failures import ChildFailure
-from splat_ls.runner.wrong_shapes import ChildCause
 from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.variant import World
 from splat_ls.terraform.semantic.context import AttributeContext
@@ -38,16 +37,16 @@ class ReportedViolation(Record):
     world: World = World.ANY_CALLER
     blamed: BlamedFailure | None = None
     """For a violation at a module call, the failure in the child module."""
-    child_code: str | None = None
-    """The rule code of the child module's own finding for the same cause, if it has one.
-
-    Turning that rule off in the settings also hides `violation`.
-    """
     child_violation: Violation | None = None
     """The violation in the child module, before `at_argument` moved it. Its fix is shown as text at the call.
 
     `call_violations.py` only sets this field if the repair belongs in the child module.
     """
+
+    @property
+    def child_code(self) -> str | None:
+        """The rule that reports the same cause in a child module, if any."""
+        return self.violation.cause.child_code if self.violation.cause else None
 
     @property
     def is_mistake(self) -> bool:
@@ -83,7 +82,7 @@ def with_plan_values(reported: ReportedViolation, site: FailureSite) -> Reported
 
 
 def at_argument(
-    reported: ReportedViolation, blamed: BlamedFailure, argument: AttributeContext, child_cause: ChildCause | None
+    reported: ReportedViolation, blamed: BlamedFailure, argument: AttributeContext, child_cause: SharedCause | None
 ) -> ReportedViolation:
     """Moves a violation from a child module to the argument that triggers it.
 
@@ -105,12 +104,11 @@ def at_argument(
         f"{_blame(blamed, argument)}: {as_clause(inner.message or inner.condition)}",
         origin=failure.attribute.code_of(inner.context.node),
         span=argument.root.short_span,
-        cause=child_cause.cause if child_cause else None,
+        cause=child_cause,
         variables=tuple(variables),
     )
     severity = Severity.ERROR if is_wrong_splat_for_any_input(blamed, argument) else Severity.WARNING
-    child_code = child_cause.code if child_cause else None
-    return ReportedViolation(reported.rule, violation, severity, World.CALL, blamed=blamed, child_code=child_code)
+    return ReportedViolation(reported.rule, violation, severity, World.CALL, blamed=blamed)
 
 
 def _blame(blamed: BlamedFailure, argument: AttributeContext) -> str:

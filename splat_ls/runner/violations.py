@@ -203,7 +203,7 @@ def _with_cause(site: FailureSite, reported: ReportedViolation, rules: Sequence[
     violation = reported.violation
     if shape := shape_in_called_module(site, rules):
         # The wrong shape comes from a child module. Offer no fix, since editing the use would only hide that mistake.
-        return replace(reported, violation=replace(violation, cause=shape.cause, fixes=()), child_code=shape.code)
+        return replace(reported, violation=replace(violation, cause=shape, fixes=()))
     cause = next(possible_causes(site), None)
     if cause is None:
         return reported

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from splat_ls.base.record import Record, replace
+from splat_ls.base.record import replace
 from splat_ls.base.span import Span
 from splat_ls.hcl.syntax.nodes import Binary
 from splat_ls.lint.failures.causes import ANY_VALUE
@@ -21,13 +21,6 @@ from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import upstream
 
 
-class ChildCause(Record):
-    """A cause in a child module. `code` names the rule that reports the cause there, such as `map-splat`."""
-
-    cause: SharedCause
-    code: str
-
-
 def follows_from_wrong_shape(site: FailureSite, rules: Sequence[Rule]) -> bool:
     """Returns whether a failure goes away once a wrong shape in its module is repaired."""
     if site.attribute.module.world is World.CALL:
@@ -40,7 +33,7 @@ def follows_from_wrong_shape(site: FailureSite, rules: Sequence[Rule]) -> bool:
     return any(_has_own_finding(part, rules) and is_repaired_by(site, part, ANY_VALUE) for part in parts)
 
 
-def shape_in_called_module(site: FailureSite, rules: Sequence[Rule]) -> ChildCause | None:
+def shape_in_called_module(site: FailureSite, rules: Sequence[Rule]) -> SharedCause | None:
     """Returns the wrong shape in a local child module that the failing value comes from, such as a splat of a map."""
     provenance = site.provenance
     if provenance is None or not provenance.calls:
@@ -56,18 +49,18 @@ def shape_in_called_module(site: FailureSite, rules: Sequence[Rule]) -> ChildCau
     code = _reporting_rule(shape, rules)
     if code is None:
         return None
-    return ChildCause(replace(cause_at(shape), calls=provenance.calls), code)
+    return replace(cause_at(shape), calls=provenance.calls, child_code=code)
 
 
 def is_built_from_wrong_shape(context: NodeContext, rules: Sequence[Rule]) -> bool:
     return any(_has_own_finding(part, rules) for part in upstream(context))
 
 
-def wrong_shape_in(context: NodeContext, rules: Sequence[Rule]) -> ChildCause | None:
+def wrong_shape_in(context: NodeContext, rules: Sequence[Rule]) -> SharedCause | None:
     """Returns the nearest wrong shape that a value is built from, with the code of the rule that reports it."""
     for part in upstream(context):
         if code := _reporting_rule(part, rules):
-            return ChildCause(cause_at(part), code)
+            return replace(cause_at(part), child_code=code)
     return None
 
 

@@ -21,9 +21,9 @@ def test_code_span(text: str, expected: str) -> None:
 
 
 def test_code_block() -> None:
-    assert code_block("a\n\rb", "terraform") == "```terraform\na\n\\rb\n```"
-    assert code_block("x", "terraform") == "```terraform\nx\n```"
-    assert code_block('"```"', "terraform") == '````terraform\n"```"\n````'
+    assert code_block("a\n\rb") == "```terraform\na\n\\rb\n```"
+    assert code_block("x") == "```terraform\nx\n```"
+    assert code_block('"```"') == '````terraform\n"```"\n````'
 
 
 @pytest.mark.parametrize(

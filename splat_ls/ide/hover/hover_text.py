@@ -95,7 +95,7 @@ class _Page:
         self._is_markdown = is_markdown
 
     def block(self, code: str) -> str:
-        return code_block(code, "terraform") if self._is_markdown else code
+        return code_block(code) if self._is_markdown else code
 
     @property
     def room(self) -> int:

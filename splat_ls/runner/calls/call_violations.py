@@ -45,7 +45,7 @@ from splat_ls.base.record import replace
 from splat_ls.hcl.syntax.items import attributes_in
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.absence import is_absence
-from splat_ls.lint.failures.shared_cause import cause_at
+from splat_ls.lint.failures.shared_cause import SharedCause, cause_at
 from splat_ls.lint.failures.unexpected_failures import unexpected_failures
 from splat_ls.lint.rule import Rule
 from splat_ls.runner.calls.blamed_failures import (
@@ -58,7 +58,6 @@ from splat_ls.runner.calls.call_failures import ChildFailure
 from splat_ls.runner.reported import ReportedViolation, at_argument
 from splat_ls.runner.violations import explain_failures, violations_in_module, with_fix_locations
 from splat_ls.runner.wrong_shapes import (
-    ChildCause,
     is_built_from_wrong_shape,
     local_module,
     wrong_shape_in,
@@ -126,7 +125,7 @@ def _address_if_unknown(blamed: BlamedFailure) -> str:
     return failure.attribute.address if failure.site.failure.kind is FailureKind.COMPUTED else ""
 
 
-def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable:
+def _group_of(blamed: BlamedFailure, child_cause: SharedCause | None) -> Hashable:
     """Returns a key that's equal for the failures that share one finding at an argument."""
     if child_cause is None and blamed.failure.site.failure.kind is FailureKind.COMPUTED:
         # The "known after apply" failures that only this call causes share a finding. Passing an unknown ID is one
@@ -140,15 +139,15 @@ def _group_of(blamed: BlamedFailure, child_cause: ChildCause | None) -> Hashable
         return World.ANY_CALLER
     # Each cause that the child module reports gets a separate finding. Otherwise, an ignore comment for one cause would
     # hide the others too.
-    return child_cause.cause
+    return child_cause
 
 
-def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> ChildCause | None:
+def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> SharedCause | None:
     """Returns the cause of the finding that `failure` gets when the child module is checked without this call.
 
     Returns None if there's no such finding. With nested calls, the finding in the innermost module wins.
 
-    The result's `cause.calls` names the `module` blocks that lead from `caller` to the cause.
+    The result's `calls` names the `module` blocks that lead from `caller` to the cause.
     For example, it's `("web", "disk")` if `caller` calls `web`, `web` calls `disk`, and the cause is in `disk`.
     """
     call = failure.attribute.calls[0].name
@@ -163,21 +162,20 @@ def _cause_reported_in_child(failure: ChildFailure, caller: Module, rules: Seque
         found = _cause_reported_at_failure(in_child, child, rules)
     if found is None:
         return None
-    cause = replace(found.cause, calls=(call, *found.cause.calls), has_repair=False, is_here=False)
-    return replace(found, cause=cause)
+    return replace(found, calls=(call, *found.calls), has_repair=False, is_here=False)
 
 
-def _cause_reported_at_failure(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> ChildCause | None:
+def _cause_reported_at_failure(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> SharedCause | None:
     """Returns the cause of the finding at the failing code, if there is one. `module` contains that code."""
     attribute = AttributeContext(module, failure.attribute.placed)
     for reported in violations_in_module(attribute, rules, off=()):
         violation = reported.violation
         if reported.is_mistake and failure.site.failure.operation in violation.operations:
-            return ChildCause(violation.cause or cause_at(violation.context), reported.rule.code)
+            return replace(violation.cause or cause_at(violation.context), child_code=reported.rule.code)
     return wrong_shape_in(attribute.context_of(failure.site.context.node), rules)
 
 
-def _cause_reported_at_call(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> ChildCause | None:
+def _cause_reported_at_call(failure: ChildFailure, module: Module, rules: Sequence[Rule]) -> SharedCause | None:
     """Returns the cause of the finding at a nested call, if there is one. `module` contains that call."""
     call = failure.attribute.calls[0].block
     for blamed in blamed_failures(module, call):
@@ -186,5 +184,5 @@ def _cause_reported_at_call(failure: ChildFailure, module: Module, rules: Sequen
         placed = next(placed for placed in attributes_in(call) if placed.attribute.name == blamed.argument)
         argument = AttributeContext(module, placed).root
         for _, reported in explain_failures([blamed.site_in(module)], rules):
-            return wrong_shape_in(argument, rules) or ChildCause(cause_at(argument), reported.rule.code)
+            return wrong_shape_in(argument, rules) or replace(cause_at(argument), child_code=reported.rule.code)
     return None

@@ -58,9 +58,10 @@ class Depth(Enum):
     FULL = "all candidates, with their final applicability"
     ADVICE = "up to the first candidate that works for the nearest readers"
     """Enough for a message. The applicability isn't final, so only safe fixes may be applied."""
+    NONE = "no candidates"
 
 
-_BUDGETS: Final = {Depth.FULL: 600, Depth.ADVICE: 10}
+_BUDGETS: Final = {Depth.FULL: 600, Depth.ADVICE: 10, Depth.NONE: 0}
 """The maximum number of readers to check. All fixes of one attribute share this budget.
 
 At `Depth.FULL`, an automatic fix becomes manual if some of its readers remain unchecked.
