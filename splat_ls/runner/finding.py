@@ -20,7 +20,18 @@ _MAX_TFVARS_NOTES: Final = 3
 
 
 class Finding(Record):
-    """A problem in the code."""
+    """A problem in the code.
+
+    `span`, `anchor`, `unfinished_name_end` and the edits of all fixes count from the same place, which depends on the
+    stage. `shifted` moves them together:
+
+    - From the section, as `check_attribute` and the other passes return a finding. A `PlacedFinding` adds the start of
+      that section.
+    - From the attribute, only inside the caches of `advised_findings` and `uses.py`.
+    - From the file, after `in_file`. That's what `check_file` returns, and what code actions and reports get.
+
+    The exception is `fix_elsewhere`, whose edits always count from the definition of `Fix.local`.
+    """
 
     code: str
     severity: Severity
@@ -31,7 +42,7 @@ class Finding(Record):
     origin: Origin | None = None
     """A related location, such as the declaration of the failing value. It becomes the first of the `notes`."""
     anchor: Offset = 0
-    """The start of the attribute that contains the finding.
+    """The start of the attribute that contains the finding, counted like `span`.
 
     An ignore comment for the attribute's first line also hides the finding. That's needed for a finding inside a
     heredoc, where no comment can be written.

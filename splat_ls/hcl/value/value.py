@@ -91,6 +91,7 @@ class Value(Record, dict=True):
     Compare values with `are_equal`, which implements HCL's `==`. Python's `==` raises unless both are the same object.
     """
 
+    # The data.
     type: Type
     data: Data = UNKNOWN
     """The data. It's UNKNOWN if splat-ls doesn't know it, and None if the value is definitely null.
@@ -99,6 +100,8 @@ class Value(Record, dict=True):
     variable of type `object({ ip = string })`. So `null` is MAYBE, but `data` is still a dict with an unknown `ip`.
     """
     null: Nullness = Nullness.MAYBE
+
+    # Marks: what is sensitive, and what is only known after apply.
     sensitive: Tristate = Tristate.UNKNOWN
     """Whether the value itself is sensitive or ephemeral. `sensitive_within` also checks the members."""
     computed: Tristate = Tristate.NO
@@ -116,10 +119,10 @@ class Value(Record, dict=True):
 
     That can decide a comparison before apply: `"web-${aws_vpc.a.id}" == ""` is false for any `id`.
     """
-    error: str | None = None
-    """The engine's error summary, if evaluation definitely fails."""
-    origin: str | None = None
-    """The address of the declaration that the value comes from, such as `var.hosts`."""
+    is_tainted: bool = False
+    """Whether the value derives from a sensitive value. `is_secret` relies on this flag if `sensitive` is UNKNOWN."""
+
+    # Members that `data` doesn't list.
     element: Value | None = None
     """For a collection with unknown data, the join of all possible members."""
     known_attributes: Mapping[str, Value] | None = None
@@ -128,27 +131,31 @@ class Value(Record, dict=True):
     """Whether `known_attributes` lists every possible key."""
     optional_names: frozenset[str] = frozenset()
     """After a join of several objects, the attributes that only some of the objects have."""
-    provenance: Provenance | None = None
-    """The splat or `for` expression that the value derives from."""
-    is_instance_map: bool = False
-    """Whether the value is the map of all instances of a block with `for_each`."""
-    merged_map: Value | None = None
-    """For a `merge` with unknown parts, an argument that's a map of objects. It shows what the members are like."""
-    resource_type: str | None = None
-    """For one instance of a resource or data source, its type: `aws_subnet`, `data.aws_ami`."""
     has_schema: bool = False
     """Whether `known_attributes` comes from a provider table for the major version that the module uses.
 
     This is weaker than `is_closed`: an unlisted attribute is suspicious, but a newer release may have added it.
     """
-    is_probably_set: bool = False
-    """Whether this is a set in the provider table, but may be a list in the provider version that the module uses."""
+    merged_map: Value | None = None
+    """For a `merge` with unknown parts, an argument that's a map of objects. It shows what the members are like."""
     is_truncated: bool = False
     """Whether the members were dropped because there were too many."""
-    is_tainted: bool = False
-    """Whether the value derives from a sensitive value. `is_secret` relies on this flag if `sensitive` is UNKNOWN."""
     size: int = 1
     """A weighted count of the nested values, limited by `MAX_SIZE`. Long strings count extra."""
+
+    # The source: where the value comes from, or why there is none.
+    error: str | None = None
+    """The engine's error summary, if evaluation definitely fails."""
+    origin: str | None = None
+    """The address of the declaration that the value comes from, such as `var.hosts`."""
+    provenance: Provenance | None = None
+    """The splat or `for` expression that the value derives from."""
+    is_instance_map: bool = False
+    """Whether the value is the map of all instances of a block with `for_each`."""
+    resource_type: str | None = None
+    """For one instance of a resource or data source, its type: `aws_subnet`, `data.aws_ami`."""
+    is_probably_set: bool = False
+    """Whether this is a set in the provider table, but may be a list in the provider version that the module uses."""
 
     __hash__ = object.__hash__
 
