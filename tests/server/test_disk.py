@@ -2,25 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import os
 
 import pytest
 
+from tests.server.saved_modules import CALL, HOSTS, INSTALLED, IPS, MANIFEST, SWITCH
 from tests.support.editor import Editor
 from tests.support.folders import write
-
-MANIFEST = ".terraform/modules/modules.json"
-SOURCE = "git::https://example.com/net.git"
-CALL = f'module "net" {{ source = "{SOURCE}" }}\nlocals {{ ids = module.net.subnets[*].id }}\n'
-INSTALLED = {
-    ".terraform/modules/net/main.tf": 'output "subnets" { value = { a = { id = 1 } } }\nlocals { a = var.m.*.a }\n',
-    MANIFEST: json.dumps({"Modules": [{"Key": "net", "Source": SOURCE, "Dir": ".terraform/modules/net"}]}),
-}
-SWITCH = """variable "on" { default = true }
-resource "terraform_data" "a" { count = var.on ? 1 : 0 }
-output "id" { value = terraform_data.a[0].id }
-"""
 
 
 @pytest.fixture(params=["watched", "polled"])
@@ -125,10 +113,6 @@ def test_a_keystroke_does_not_read_the_disk(tmp_path, monkeypatch):
     assert accessed == []
     file.save()
     assert accessed
-
-
-HOSTS = 'variable "hosts" { type = map(object({ ip = string })) }\nlocals { old = values(var.hosts).*.ip }\n'
-IPS = "terraform {}\nlocals { ips = var.hosts[*].ip }\n"
 
 
 def test_a_renamed_open_file_only_counts_once_it_is_edited(tmp_path):

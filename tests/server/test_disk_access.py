@@ -7,8 +7,7 @@ import subprocess
 
 import pytest
 
-from tests.server.test_disk import CALL, HOSTS, INSTALLED, IPS, SWITCH
-from tests.server.test_links import APP, NET
+from tests.server.saved_modules import APP, CALL, HOSTS, INSTALLED, IPS, NET, SWITCH
 from tests.support.editor import Editor
 from tests.support.folders import write
 

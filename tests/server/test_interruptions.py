@@ -11,21 +11,24 @@ from threading import Event
 import pytest
 
 from splat_ls.base.cancellation import CheckInterrupted, checkpoint, run_interruptibly
-from splat_ls.base.span import difference
+from splat_ls.base.span import Span, difference
+from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
 from splat_ls.server.cache import FindingCache
 from splat_ls.server.scheduler import Scheduler
 from splat_ls.workspace.workspace import Workspace
-from tests.server import test_environments
-from tests.server.test_cache import ALL, CALLER_AND_CALLED, DEFAULTS, SWAPS
+from tests.server import staged_module
+from tests.server.edited_modules import CALLER_AND_CALLED, SWAPS
 from tests.support.engine import SEED
 from tests.support.findings import files_of
 from tests.support.folders import write
 from tests.support.slow import slow_except_first
 
+DEFAULTS = Settings()
+ALL = Span(0, 1_000_000)
 MODULES = {
     "nested calls": {**CALLER_AND_CALLED, "m/inner/main.tf": 'output "offset" { value = 2 }\n'},
-    "environments": {**test_environments.FILES, "envs/prod.tfvars": "on = false\nzones = []\n"},
+    "environments": {**staged_module.FILES, "envs/prod.tfvars": "on = false\nzones = []\n"},
     **{rule.code: files_of(rule.examples) for rule in RULES},
 }
 

@@ -9,10 +9,10 @@ import pytest
 from lsprotocol.types import LSPErrorCodes
 
 from splat_ls.rules import RULES
-from tests.server.test_cache import Recorder
-from tests.server.test_resolve import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING, TITLE
+from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING, TITLE
 from tests.support.editor import Editor
 from tests.support.folders import write
+from tests.support.recorder import Recorder
 
 LOCALS = "locals {\n  a = var.a[*].id\n  b = var.b.*.id\n  c = var.c.*.id\n}\n"
 

@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from tests.server.saved_modules import APP, NET
 from tests.support.editor import LITERALS, Editor
 from tests.support.folders import write
 
@@ -47,10 +48,6 @@ def test_repairs_for_one_module_are_left_to_the_author(tmp_path):
     assert not any(action.get("isPreferred") for action in repairs)
     (update_all,) = editor.open("a/main.tf", COUNTED).actions(0)
     assert "linked file" in update_all["disabled"]["reason"]
-
-
-NET = 'output "subnets" { value = { a = { id = 1 } } }\n'
-APP = 'module "net" { source = "../net" }\nlocals { ids = module.net.subnets[*].id }\n'
 
 
 @pytest.mark.parametrize(("name", "text"), [("app/main.tf", APP), ("lib/net/main.tf", NET)], ids=["caller", "child"])

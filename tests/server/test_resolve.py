@@ -5,15 +5,10 @@ from __future__ import annotations
 import pytest
 from lsprotocol.types import MessageType
 
+from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING, TITLE
 from tests.support.editor import LITERALS, Editor
 from tests.support.terraform import write
 
-AUTOMATIC = 2
-RESOLVING = {"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit", "command"]}}}
-TITLE = "Update all references to `aws_eip.a`"
-BLOCK = 'resource "aws_eip" "a" { for_each = toset(["a", "b"]) }\n'
-IDS = 'output "ids" { value = aws_eip.a[*].id }\n'
-IPS = 'output "ips" { value = aws_eip.a[*].public_ip }\n'
 AMBIGUOUS = 'output "one" { value = jsonencode({ Resource = aws_eip.a.id }) }\n'
 
 

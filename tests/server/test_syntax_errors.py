@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.server.test_typing import checked, opened
-from tests.support.editor import Editor
+from tests.support.editor import Editor, checked, opened
 from tests.support.folders import write
 
 BROKEN = "locals {\n  a = [for o in [] o.id]\n}\n"

@@ -249,3 +249,15 @@ class File:
         places = [self.position(offset) for offset in range(len(self.text) + 1)]
         start, end = (max(at for at, each in enumerate(places) if each == range_[end]) for end in ("start", "end"))
         return slice(start, end)  # Between `\r` and `\n`, the next line seems to start, too.
+
+
+async def checked(editor, file):
+    """Returns the codes of the first findings that are published for the file's text."""
+    await editor.until(lambda: file.checked == file.version)
+    return file.codes
+
+
+async def opened(editor, text, name="main.tf"):
+    file = editor.open(name, text)
+    await checked(editor, file)
+    return file

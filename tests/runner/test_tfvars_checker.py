@@ -7,20 +7,8 @@ import subprocess
 import pytest
 
 from tests.support.engine import binary
+from tests.support.queues import MODULE, QUEUES, findings, underlined
 
-QUEUES = """\
-variable "queues" {
-  type = map(object({%s
-    size      = number
-    encrypted = optional(bool, false)
-    readers   = optional(list(string), [])
-    alarms    = optional(list(object({ depth = number })))
-  }))
-  nullable = false
-}
-output "queues" { value = var.queues }
-"""
-MODULE = QUEUES % ""
 DROPPED = "`var.queues[*]` has no such attribute, so it's ignored"
 TYPO = "queues = { mail = { size = 1, encryptd = true } }\n"
 MISFIT = 'queues = { mail = { size = 1, readers = "post" } }\n'
@@ -39,20 +27,6 @@ MISFITS = [
     ("[\n  { size = 1 },\n]", "queues", "`var.queues` takes a map, not a list"),
     ("null", "null", "`var.queues` can't be null"),
 ]
-
-
-def findings(splat_ls, options=""):
-    return json.loads(splat_ls(f"check --format json {options}").out)
-
-
-def underlined(splat_ls, options=""):
-    """Returns the underlined text and the message of each finding."""
-    found = []
-    for finding in findings(splat_ls, options):
-        line = splat_ls.read(finding["filename"]).removeprefix("\ufeff").split("\n")[finding["location"]["row"] - 1]
-        text = line[finding["location"]["column"] - 1 : finding["end_location"]["column"] - 1]
-        found.append((text, finding["message"]))
-    return found
 
 
 @pytest.mark.parametrize(("value", "text", "message"), MISFITS)
