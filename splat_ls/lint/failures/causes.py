@@ -32,7 +32,7 @@ from splat_ls.hcl.syntax.unparse import tokens_with_trivia
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import FailureSite, SiteKind, failure_sites
 from splat_ls.lint.failures.unexpected_failures import is_repaired_by, would_parse_strings
-from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items
+from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items, picks_from_nested_lists
 from splat_ls.lint.heuristics.single_objects import is_one_object
 from splat_ls.lint.heuristics.switches import has_at_most_one
 from splat_ls.lint.messages.phrases import as_code
@@ -79,13 +79,15 @@ def possible_causes(site: FailureSite) -> Iterator[Cause]:
         # `_one_object` suspects a `dynamic "rule"` block that iterates over one object instead of a list of objects.
         # A null operand rules that out: if `upper(rule.value.name)` gets null, `rule.value` does have a `name`.
         detectors.append(_one_object)
-    detectors.append(_not_expanded)
-    expected = site.failure.expected
-    if expected is None or not would_parse_strings(site.failure.actual, expected):
-        detectors.append(_nested_lists)
-    if site.kind is SiteKind.MISSING_SPLAT:
-        detectors.append(_loop_over_lists)
-    detectors.append(_optional_instance)
+    if not is_nested_by_wrong_index(site.context):
+        # These detectors all remove one level of lists.
+        detectors.append(_not_expanded)
+        expected = site.failure.expected
+        if expected is None or not would_parse_strings(site.failure.actual, expected):
+            detectors.append(_nested_lists)
+        if site.kind is SiteKind.MISSING_SPLAT:
+            detectors.append(_loop_over_lists)
+        detectors.append(_optional_instance)
     if site.name:
         detectors.append(_dummy_element)
     for detect in detectors:
@@ -240,6 +242,8 @@ def _nested_lists(context: NodeContext) -> Cause | None:
             # Skip a loop that's followed by steps, which probably belong in the loop's body. For example, the author of
             # `[for host in var.hosts : host.nics][0].ip` probably wants `host.nics[0].ip` for each host.
             return None
+        case For() if picks_from_nested_lists(context):
+            return None
         case For(braces=False) if context.value().each.is_sequence:
             repair = f"flatten({context.text})"
         case Tuple(items=(Traversal() as item,)) if list_items(context):
@@ -249,7 +253,7 @@ def _nested_lists(context: NodeContext) -> Cause | None:
             repair = f"flatten({context.text})"
         case _:
             return None
-    if _picks_inner_list(context) or is_nested_by_wrong_index(context):
+    if _picks_inner_list(context):
         return None
     return Cause(CauseKind.BRACKETS if isinstance(context.node, Tuple) else CauseKind.NESTED_LISTS, context, repair)
 
@@ -277,6 +281,6 @@ def _loop_over_lists(context: NodeContext) -> Cause | None:
     if not context.consuming_loop and not context.is_for_each:
         return None
     value = context.value()
-    if not value.is_sequence or not value.each.is_sequence or is_nested_by_wrong_index(context):
+    if not value.is_sequence or not value.each.is_sequence:
         return None
     return Cause(CauseKind.NESTED_LISTS, context, f"flatten({context.text})")

@@ -37,7 +37,7 @@ from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.strings import string_fixes
-from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items
+from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items, picks_from_nested_lists
 from splat_ls.lint.heuristics.single_objects import is_assigned_block, is_one_object
 from splat_ls.lint.heuristics.switches import is_switch_iteration
 from splat_ls.lint.heuristics.typos import attribute_names
@@ -186,7 +186,7 @@ def _other_list(context: NodeContext) -> Fix | None:
             # Keep the fix manual if the nesting comes from a local, such as `ids = [var.a_ids, var.b_ids]`.
             # Flattening this one use wouldn't help the local's other readers.
             return fix
-        return as_unsafe(fix)
+        return fix if any(map(picks_from_nested_lists, upstream(context))) else as_unsafe(fix)
     if value.type.kind is Kind.SET:
         return replace_node(context, f"tolist({context.text})")
     splat = plain_splat(context)

@@ -12,12 +12,14 @@ from splat_ls.hcl.syntax.nodes import (
     Call,
     Conditional,
     For,
+    IndexStep,
     ObjectItem,
     TemplateFor,
     Traversal,
     Tuple,
     key_name,
     mentions,
+    step_name,
 )
 from splat_ls.hcl.value.type import MAPS, SEQUENCES
 from splat_ls.lint.failures.failure_site import failure_sites, failures_at
@@ -96,11 +98,9 @@ def _is_one_of_results(use: NodeContext) -> bool:
 
 def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix reads all instances of a block, where a single instance would fit as well."""
-    # If one instance has a list too, a use that needs a list proves nothing.
-    # For example, `element(x.ips, 1)` may mean `element(x[0].ips, 1)` as well as `element(x[*].ips, 1)`.
-    is_nested = after.value().each.is_sequence and not before.value().is_sequence
-    adds_level = is_nested and isinstance(before.node, Traversal) and changes_shape(before, after)
-    if adds_level and any(map(_takes_collection, final_uses(after, passes_on=_is_one_of_results))):
+    # If one instance gives a list too, a use that needs a list doesn't show that all instances are meant.
+    uses = final_uses(after, passes_on=_is_one_of_results)
+    if _one_instance_gives_list(before, after) and any(map(_takes_collection, uses)):
         return True
 
     bracketed = None
@@ -123,6 +123,19 @@ def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
         return True
     # Inside a larger expression, a reference without a key or splat may mean one instance: `{ name = x.name }`.
     return isinstance(reference.key, AttributeStep) and before.consumer is not None
+
+
+def _one_instance_gives_list(before: NodeContext, after: NodeContext) -> bool:
+    """Returns whether a fix adds a splat to a traversal that can also be read as the list of one instance.
+
+    `x.ips` may mean `x[0].ips` as well as `x[*].ips`.
+    `x.ips[i]` may mean `x.*.ips[i]`, which is `x[i].ips`, as well as `x[*].ips[i]`.
+    """
+    if not isinstance(before.node, Traversal) or before.value().is_sequence or not changes_shape(before, after):
+        return False
+    last = before.node.steps[-1]
+    ends_in_index = isinstance(last, IndexStep) and step_name(last) is None and after.value().is_sequence
+    return ends_in_index or after.value().each.is_sequence
 
 
 def _needs_all_instances(use: NodeContext) -> bool:

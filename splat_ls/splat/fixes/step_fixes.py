@@ -10,6 +10,7 @@ from splat_ls.hcl.syntax.nodes import (
     For,
     Traversal,
     has_splat,
+    step_name,
 )
 from splat_ls.hcl.syntax.unparse import bracketed_steps, equivalent_steps
 from splat_ls.hcl.value.type import Kind
@@ -21,6 +22,7 @@ from splat_ls.lint.fixes.replace import replace_node, with_replaced
 from splat_ls.lint.heuristics.instance_keys import is_nested_block
 from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index
 from splat_ls.lint.heuristics.switches import has_at_most_one
+from splat_ls.lint.heuristics.typos import attribute_names
 from splat_ls.terraform.semantic.references import definition, number_of, prefix
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import Splat, splats
@@ -120,7 +122,10 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes for `x[*].id[0]`, where the index is meant for the list."""
     splat = site.splat
     assert splat
-    _, at = site.position
+    node, at = site.position
+    if step_name(node.steps[at - 1]) in attribute_names(site.failure.actual):
+        # The index is right, and a key is missing before it: `x[*].disks.paths[0]` reads `paths` as a key of `disks`.
+        return
     if earlier := movable_indexes(splat, before=at):
         yield from move_one_index(splat, [*earlier, at])
         return

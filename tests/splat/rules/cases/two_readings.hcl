@@ -202,3 +202,35 @@ locals {
 variable "labels" { type = list(map(string)) }
 locals { a = join(",", var.labels[*]) }
 #>                     ^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of maps
+
+### A wrong index nests the list of a block with one instance
+resource "terraform_data" "host" {
+  count = 1
+  input = { ips = tolist(["a", "b"]) }
+}
+locals {
+  ips = terraform_data.host[*].input.ips[0][*]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `terraform_data.host[*].input.ips[0]` is a single value
+  a   = join(",", local.ips)
+#>                ^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+}
+
+### The index may be left from a legacy splat
+locals {
+  a = join(",", var.teams.users[var.size])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.teams` is a list, so it has no `users`
+#> manual: Use `var.teams[*].users[var.size]`
+  b = join(",", var.hosts.nics[var.size].ip)
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `nics`
+#> unsafe: Use `var.hosts[*].nics[var.size].ip`
+}
+
+### flatten may be missing inside the loop
+locals { a = join(",", [for name in var.names : element(var.teams[*].users, 1)]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for name in var.names : element(var.teams[*].users, 1)])`
+
+### A key is missing before the index
+variable "servers" { type = list(object({ disks = map(object({ paths = list(string) })) })) }
+locals { a = var.servers[*].disks.paths[0] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `disks.paths`, not to the list
