@@ -234,3 +234,16 @@ locals { a = join(",", [for name in var.names : element(var.teams[*].users, 1)])
 variable "servers" { type = list(object({ disks = map(object({ paths = list(string) })) })) }
 locals { a = var.servers[*].disks.paths[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `disks.paths`, not to the list
+
+### The reader's own key may be meant for the attribute
+resource "terraform_data" "numbered" {
+  for_each = { for i, team in var.teams : i => team }
+  input    = each.value
+}
+resource "terraform_data" "a" {
+  for_each = terraform_data.numbered
+  input    = terraform_data.numbered[*].input.users[each.key]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.numbered` uses `for_each`, so it's a map, not a list
+#> manual: Use `terraform_data.numbered[each.key].input.users`
+#> guess: Use `values(terraform_data.numbered)[*].input.users[each.key]` (for each element)
+}

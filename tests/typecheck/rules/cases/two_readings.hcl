@@ -179,3 +179,20 @@ locals { a = join(",", var.tags) }
 locals { a = concat(terraform_data.site, []) }
 #>                  ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a map
 #> unsafe: Use `values(terraform_data.site)`
+
+### A map takes no position
+resource "terraform_data" "a" {
+  count = length(var.sites)
+  input = upper(var.sites.name)
+#>              ^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `name`
+}
+
+### `one` is meant for the instances, even if each has a list
+resource "terraform_data" "lists" {
+  count = var.on ? 1 : 0
+  input = { ips = var.names }
+}
+locals { a = one(terraform_data.lists.input.ips) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
+#> manual: Use `terraform_data.lists[*].input.ips`
+#> unsafe: Use `terraform_data.lists[0].input.ips`
