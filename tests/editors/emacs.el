@@ -1,4 +1,4 @@
-;;; Checks a module in Emacs with Eglot, configured as docs/editors.md says: emacs --batch -l emacs.el editors.md main.tf  -*- lexical-binding: t -*-
+;;; Checks a module in Emacs with Eglot, configured as docs/other-editors.md says: emacs --batch -l emacs.el other-editors.md main.tf  -*- lexical-binding: t -*-
 
 (package-initialize)
 (require 'eglot)
