@@ -122,9 +122,8 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     """Yields the fixes for `x[*].id[0]`, where the index is meant for the list."""
     splat = site.splat
     assert splat
-    node, at = site.position
-    if step_name(node.steps[at - 1]) in attribute_names(site.failure.actual):
-        # The index is right, and a key is missing before it: `x[*].disks.paths[0]` reads `paths` as a key of `disks`.
+    _, at = site.position
+    if _may_lack_key(site):
         return
     if earlier := movable_indexes(splat, before=at):
         yield from move_one_index(splat, [*earlier, at])
@@ -132,6 +131,17 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     fixes = waiting_first(_index_for_list(splat, at))
     # In nested splats, such as `x[*].nics[*].ip[0]`, the index may be meant for either list.
     yield from map(manual, fixes) if splat.site.outer else fixes
+
+
+def _may_lack_key(site: FailureSite) -> bool:
+    """Returns whether the failing index may be in the right place, and only a key is missing before it."""
+    node, at = site.position
+    indexed = site.failure.actual
+    if indexed.is_map and indexed.each.is_sequence:
+        return True  # `x[*].teams[0]` may mean `x[*].teams["web"][0]`.
+    # `x[*].disks.paths[0]` reads `paths` as a key of `disks`, and so gives a disk, which has `paths` itself.
+    names = [name for step in node.steps[:at] if (name := step_name(step))]
+    return bool(names) and names[-1] in attribute_names(indexed)
 
 
 def _index_for_list(splat: Splat, at: int) -> Iterator[Fix | None]:

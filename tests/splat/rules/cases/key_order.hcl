@@ -36,7 +36,7 @@ resource "terraform_data" "host" {
 }
 output "a" { value = [for host in var.names : terraform_data.host[*].input[host]] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
-#> manual: Use `values(terraform_data.host)[*].input[host]`
+#> manual: Use `values(terraform_data.host)[*].input[host]` (sorted by key)
 #> manual: Use `[for o in terraform_data.host : o.input[host]]`
 #> manual: Use `{ for k, o in terraform_data.host : k => o.input[host] }` (keeps the keys)
 

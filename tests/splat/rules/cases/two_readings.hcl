@@ -247,3 +247,13 @@ resource "terraform_data" "a" {
 #> manual: Use `terraform_data.numbered[each.key].input.users`
 #> guess: Use `values(terraform_data.numbered)[*].input.users[each.key]` (for each element)
 }
+
+### A key may be missing before the index of a single value, or of a map of lists
+variable "disks" { type = map(object({ size = number, paths = list(string) })) }
+locals {
+  orgs = [{ teams = { web = ["ann"] } }]
+  a    = var.disks.paths[*][0]
+#>       ^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each element, not to the list
+  b    = local.orgs[*].teams[0]
+#>       ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `teams`, not to the list
+}
