@@ -8,7 +8,7 @@ from typing import TypeAlias
 from splat_ls.base.record import Record
 
 Offset: TypeAlias = int
-"""Code points from the start of a document."""
+"""Code points from the start of a document, unless its owner names another start, as `Finding` does."""
 
 RelOffset: TypeAlias = int
 """Code points from the start of the enclosing attribute or section."""

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from tests.support.engine import binary
-from tests.support.queues import MODULE, QUEUES, findings, underlined
+from tests.support.tfvars_findings import MODULE, QUEUES, findings, underlined
 
 DROPPED = "`var.queues[*]` has no such attribute, so it's ignored"
 TYPO = "queues = { mail = { size = 1, encryptd = true } }\n"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.queues import MODULE, findings, underlined
+from tests.support.tfvars_findings import MODULE, findings, underlined
 
 LACKS_SIZE = "`var.queues[*]` lacks `size`"
 TYPO = f"{LACKS_SIZE}, and this key looks like a typo"

@@ -1,1 +1,1 @@
-"""Computes an expression's values and lays them out, for hovers, inlay hints and `splat-ls explain`."""
+"""Computes an expression's values and lays them out, for hovers, inlay hints, completion and `splat-ls explain`."""
