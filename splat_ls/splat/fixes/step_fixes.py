@@ -139,7 +139,8 @@ def _may_lack_key(site: FailureSite) -> bool:
     indexed = site.failure.actual
     if indexed.is_map and indexed.each.is_sequence:
         return True  # `x[*].teams[0]` may mean `x[*].teams["web"][0]`.
-    # `x[*].disks.paths[0]` reads `paths` as a key of `disks`, and so gives a disk, which has `paths` itself.
+    # `x[*].disks.paths[0]` may mean `x[*].disks["a"].paths[0]`.
+    # As written, `paths` is a key of `disks`. The sign is that the resulting disk has an attribute `paths` itself.
     names = [name for step in node.steps[:at] if (name := step_name(step))]
     return bool(names) and names[-1] in attribute_names(indexed)
 

@@ -227,3 +227,8 @@ resource "aws_instance" "this" {
     "sg-1",
   ]
 }
+
+### `concat` would leave lists beside a string
+locals { a = join(",", [var.teams[*].users, "a"]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `flatten([var.teams[*].users, "a"])`

@@ -196,3 +196,13 @@ locals { a = one(terraform_data.lists.input.ips) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
 #> manual: Use `terraform_data.lists[*].input.ips`
 #> unsafe: Use `terraform_data.lists[0].input.ips`
+
+### `length` may count the instances of a switch
+resource "terraform_data" "lists" {
+  count = var.on ? 1 : 0
+  input = { ips = var.names }
+}
+locals { a = length(terraform_data.lists.input.ips) > 0 }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
+#> manual: Use `terraform_data.lists[0].input.ips`
+#> guess: Use `terraform_data.lists[*].input.ips` (all instances)
