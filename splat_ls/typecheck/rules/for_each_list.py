@@ -31,7 +31,7 @@ class ForEachList(ExpressionRule):
         for_each = toset(var.names)
         for_each = { for i, o in aws_instance.web : i => o.id }
 
-    `fix --unsafe` adds `toset` around a list of strings.
+    `fix --unsafe` adds `toset` around a list of strings, or `flatten` inside `toset`.
     """
 
     code = "for-each-list"
