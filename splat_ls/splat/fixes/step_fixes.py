@@ -130,7 +130,10 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
         return
     fixes = waiting_first(_index_for_list(splat, at))
     # In nested splats, such as `x[*].nics[*].ip[0]`, the index may be meant for either list.
-    yield from map(manual, fixes) if splat.site.outer else fixes
+    # If the elements have no kind in common, the mistake may be in the source, such as `values` of a single module.
+    each = splat.source_value.each
+    is_mixed = splat.role is SplatRole.LIST and not (each.is_collection or each.is_primitive)
+    yield from map(manual, fixes) if splat.site.outer or is_mixed else fixes
 
 
 def _may_lack_key(site: FailureSite) -> bool:

@@ -257,3 +257,12 @@ locals {
   b    = local.orgs[*].teams[0]
 #>       ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `teams`, not to the list
 }
+
+### The elements have nothing in common
+variable "disks" { type = map(object({ size = number })) }
+locals {
+  parts = [var.disks, "a"]
+  a     = local.parts[*].nics[var.size]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[var.size]` applies to each `nics`, not to the list
+#> manual: Use `local.parts[var.size].nics`
+}
