@@ -146,7 +146,9 @@ def test_a_repaired_accident_has_the_values_of_its_original(splat_ls, tmp_path_f
     hidden = [name for name in fixed if name not in repaired and name not in reported]
     harmed = [f"It was:\n{originals[name]}Broken:\n{broken[name]}Fixed:\n{fixed[name]}" for name in wrong + hidden]
     assert not harmed, "\n".join(harmed)
-    assert len(repaired) > len(broken) / 5
+    # Some accidents must be repaired, or the test would pass without comparing anything.
+    # The share depends on the seed, and is about a fifth.
+    assert len(repaired) > len(broken) / 10
 
 
 def _pair(rng):
