@@ -85,6 +85,7 @@ ALWAYS_TRIED = [
     'join("", module.switch[*].id)',
     "concat(module.switch[*].tags, [{}])[0]",
     "local.optional[*].name",
+    "module.switch.0.id",
 ]
 LABELS = {"waits for less": "only waits for that output", "is more sensitive": "makes the result sensitive"}
 """The words in a title that excuse a change."""
@@ -97,6 +98,7 @@ class Edit:
     old: str
     new: str
     title: str
+    kind: str
     is_automatic: bool
 
 
@@ -121,11 +123,19 @@ def test_an_edit_keeps_the_order_the_known_values_and_the_marks(tmp_path):
         for change in _changes(effects[edit.old], effects[edit.new]):
             if change in LABELS and LABELS[change] in edit.title and not edit.is_automatic:
                 excused.add(change)
-            else:
+            elif not _needs_no_label(edit, change):
                 faults.append(f"{edit.old}  ->  {edit.new} {change}: {edit.title}")
     assert not faults, "\n".join(faults)
     assert excused == LABELS.keys()
     assert len(edits) > COUNT
+
+
+def _needs_no_label(edit, change):
+    """A quick fix that the author chooses may wait for more, because a plan refuses a cycle at once.
+
+    For example, `one(module.switch[*].id)` waits for the whole module, unlike `module.switch[0].id`.
+    """
+    return change == "waits for more" and edit.kind == QUICK_FIX and not edit.is_automatic
 
 
 def _expressions(rng):
@@ -152,7 +162,7 @@ def _edits(expression):
             if any(label in action.title for label in OTHER_MEANINGS):
                 continue
             new = apply_edits(text, action.edits["main.tf"])[start:].removesuffix(" }\n")
-            yield Edit(expression, new, action.title, is_automatic=kind == FIX_ALL or action.is_preferred)
+            yield Edit(expression, new, action.title, kind, is_automatic=kind == FIX_ALL or action.is_preferred)
 
 
 def _effects(folder, expressions):
