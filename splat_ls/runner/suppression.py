@@ -133,7 +133,8 @@ class Suppressions:
             return _Comment(mark.start(), None, codes)
         # A comment that stands alone reaches past the other comments below it, to the next line of code.
         # The comments' own lines count too, because code can follow on them: `/* old */ a = x.*.id`.
-        first = last = self._document.line_at(mark.start())
+        first = self._document.line_at(mark.start())
+        last = first
         while last in self.comment_lines:
             last += 1
         return _Comment(mark.start(), range(first, last + 1), codes)

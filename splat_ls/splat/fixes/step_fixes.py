@@ -64,7 +64,8 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         # For a `list(map(string))`, `var.tags.keys` probably doesn't mean `var.tags[*].keys`.
         each = site.failure.actual.each
         may_lack_name = each.type.kind is Kind.MAP and site.name not in (each.names or ())
-        # It's also manual inside `length`. `length(var.hosts[*].nics)` counts hosts, but NICs may be meant.
+        # The fix is also manual inside `length`, because either list may be the one to count.
+        # For example, `length(var.hosts[*].nics)` counts hosts, but NICs may be meant.
         yield for_all if may_lack_name or context.consuming_function == "length" else as_unsafe(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
@@ -123,20 +124,26 @@ def splat_index_fixes(site: FailureSite) -> Iterator[Fix | None]:
     splat = site.splat
     assert splat
     _, at = site.position
-    if _may_lack_key(site):
+    if _may_lack_key_before_index(site):
         return
     if earlier := movable_indexes(splat, before=at):
         yield from move_one_index(splat, [*earlier, at])
         return
     fixes = waiting_first(_index_for_list(splat, at))
-    # In nested splats, such as `x[*].nics[*].ip[0]`, the index may be meant for either list.
-    # If the elements have no kind in common, the mistake may be in the source, such as `values` of a single module.
     each = splat.source_value.each
-    is_mixed = splat.role is SplatRole.LIST and not (each.is_collection or each.is_primitive)
-    yield from map(manual, fixes) if splat.site.outer or is_mixed else fixes
+    if splat.site.outer:
+        # In nested splats, the author has to choose, because the index may be meant for either list.
+        # An example is `x[*].nics[*].ip[0]`.
+        yield from map(manual, fixes)
+    elif splat.role is SplatRole.LIST and not (each.is_collection or each.is_primitive):
+        # If the elements have no kind in common, the fixes are manual, because the mistake may be in the source.
+        # An example is `values` of a single module, which lists the module's outputs.
+        yield from map(manual, fixes)
+    else:
+        yield from fixes
 
 
-def _may_lack_key(site: FailureSite) -> bool:
+def _may_lack_key_before_index(site: FailureSite) -> bool:
     """Returns whether the failing index may be in the right place, and only a key is missing before it."""
     node, at = site.position
     indexed = site.failure.actual
