@@ -14,12 +14,11 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-_MAX_POSITION: Final = 2**31 - 1
-"""The highest line or column that LSP allows (specification, "uinteger")."""
+_UNREAD_RANGE: Final = types.Range(types.Position(0, 0), types.Position(0, 0))
 
 
 class _ReceivedDiagnostic(types.Diagnostic):
-    """A diagnostic that the client sent. Only its range is read.
+    """A diagnostic that the client sent. None of its fields is read.
 
     `json` keeps the original, so that the response to `codeAction/resolve` can include the diagnostic unchanged.
     """
@@ -34,8 +33,8 @@ def lenient_converter() -> Converter:
     without_hooks = converter.copy()
 
     def diagnostic(value: dict[str, object], _: object) -> types.Diagnostic:
-        """Only reads the range. Editors send back other servers' diagnostics, whose fields may be invalid."""
-        received = _ReceivedDiagnostic(_range(value.get("range")), message="")
+        """Reads nothing, because editors send back other servers' diagnostics, whose fields may be invalid."""
+        received = _ReceivedDiagnostic(_UNREAD_RANGE, message="")
         received.json = value
         return received
 
@@ -61,18 +60,6 @@ def lenient_converter() -> Converter:
         if isinstance(lsp_type, type) and issubclass(lsp_type, Enum):
             converter.register_structure_hook(lsp_type, _member_or_value)
     return converter
-
-
-def _range(value: object) -> types.Range:
-    """Reads the range of a diagnostic. An invalid range, such as one on line -1, is moved to the end of the file."""
-    match value:
-        case {
-            "start": {"line": int(line), "character": int(column)},
-            "end": {"line": int(end_line), "character": int(end_column)},
-        } if all(0 <= number <= _MAX_POSITION for number in (line, column, end_line, end_column)):
-            return types.Range(types.Position(line, column), types.Position(end_line, end_column))
-    end = types.Position(_MAX_POSITION, 0)
-    return types.Range(end, end)
 
 
 def _member_or_value(value: object, enumeration: type[Enum]) -> object:
