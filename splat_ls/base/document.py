@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from enum import Enum
 from functools import cached_property
+from typing import Final
 
 from splat_ls.base.lines import Lines
 from splat_ls.base.record import Record
 from splat_ls.base.span import Offset, Span, TextEdit, apply_edits
+
+_LONE_RETURN: Final = re.compile(r"\r(?!\n)")
 
 
 class Encoding(Enum):
@@ -22,7 +26,7 @@ class Encoding(Enum):
         if text.isascii() or self is Encoding.UTF32:
             return len(text)
         if self is Encoding.UTF8:
-            return len(text.encode("utf-8", "surrogatepass"))
+            return len(text.encode("utf-8", "replace"))  # A surrogate stands for one invalid byte.
         return len(text) + sum(character > "\uffff" for character in text)
 
 
@@ -42,6 +46,26 @@ class Document:
     @cached_property
     def _lines(self) -> Lines:
         return Lines.of(self.text)
+
+    @cached_property
+    def first_surrogate(self) -> Offset | None:
+        """The first invalid byte or half of a letter. An editor may keep, replace or convert such a byte."""
+        try:
+            self.text.encode()  # This is much faster than a search, and runs after each keystroke.
+        except UnicodeEncodeError as error:
+            return error.start
+        return None
+
+    @cached_property
+    def first_lone_return(self) -> Offset | None:
+        """The first `\\r` without a `\\n` after it. That ends a line in LSP, but not in Neovim."""
+        found = _LONE_RETURN.search(self.text)
+        return found.start() if found else None
+
+    @property
+    def has_ambiguous_positions(self) -> bool:
+        """Whether editors differ in how they count the lines or columns of this text."""
+        return self.first_surrogate is not None or self.first_lone_return is not None
 
     def line_at(self, offset: Offset) -> int:
         """Returns the number of the line that `offset` is in, counted from 0."""
@@ -80,3 +104,8 @@ class Document:
         if "\r" not in self.text and "\r" not in edit.text:
             document._lines = self._lines.edited(edit)
         return document
+
+
+def normalized(text: str) -> str:
+    """Removes what an editor may change when it loads a file: a BOM, the kind of line ending, and a final newline."""
+    return text.removeprefix("\ufeff").replace("\r\n", "\n").rstrip("\n")

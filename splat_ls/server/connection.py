@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
 
 from splat_ls.server.server import SplatServer
@@ -20,12 +19,7 @@ class Connection:
         self._protocol.set_writer(_Writer(send), include_headers=False)
 
     def receive(self, message: str) -> None:
-        try:
-            structured = json.loads(message, object_hook=self._protocol.structure_message)
-        except json.JSONDecodeError as error:
-            self._protocol.reject_invalid_json(error)
-        else:
-            self._protocol.handle_message(structured)
+        self._protocol.receive(message)
 
 
 class _Writer:

@@ -137,8 +137,12 @@ class Editor:
             self._heard.clear()
             await asyncio.wait_for(self._heard.wait(), 60)
 
+    def send_text(self, text: str) -> None:
+        """Sends a message as it is, even if it isn't JSON."""
+        self._connection.receive(text)
+
     def _send(self, message: Mapping[str, Json]) -> None:
-        self._connection.receive(json.dumps({"jsonrpc": "2.0", **message}))
+        self.send_text(json.dumps({"jsonrpc": "2.0", **message}))
 
     def _receive(self, text: str) -> None:
         self._heard.set()
@@ -212,7 +216,8 @@ class File:
         self._editor.tell("textDocument/didChange", {"textDocument": document, "contentChanges": changes})
 
     def save(self) -> None:
-        self._editor.tell("textDocument/didSave", {"textDocument": {"uri": self.uri}})
+        text = {"text": self.text} if self._editor.can["textDocumentSync"]["save"] == {"includeText": True} else {}
+        self._editor.tell("textDocument/didSave", {"textDocument": {"uri": self.uri}, **text})
 
     def close(self) -> None:
         self._editor.tell("textDocument/didClose", {"textDocument": {"uri": self.uri}})
@@ -239,7 +244,7 @@ class File:
 
     def position(self, offset: int) -> Json:
         lines = re.split(r"\r\n|\n|\r", self.text[:offset])
-        return {"line": len(lines) - 1, "character": len(lines[-1].encode(self._codec)) // self._unit}
+        return {"line": len(lines) - 1, "character": len(lines[-1].encode(self._codec, "replace")) // self._unit}
 
     def range(self, start: int, end: int) -> Json:
         return {"start": self.position(start), "end": self.position(end)}

@@ -1,0 +1,144 @@
+"""Applies an editor's changes, and knows whether the server still has the editor's text.
+
+A change only names a range, so after one lost change, every later position may be wrong. An open file is therefore
+either *in step* with the editor or not. Anything unexpected puts the file out of step, until its whole text arrives:
+in a change without a range, on reopening, or with a save. `edit_guard.py` makes no edits in the meantime.
+
+A text can hold parts of letters, as surrogates. U+DC80 to U+DCFF each stand for a byte that isn't valid UTF-8.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from lsprotocol import types
+
+from splat_ls.base.document import Document, normalized
+from splat_ls.base.span import Span, TextEdit, difference
+from splat_ls.server.file import File
+from splat_ls.server.notices import Notices
+from splat_ls.server.to_lsp import Mapper
+from splat_ls.workspace.files import encode_text
+from splat_ls.workspace.workspace import Workspace
+
+_SURROGATES: Final = re.compile("[\ud800-\udfff]+")
+_INVALID_BYTES: Final = re.compile("[\udc80-\udcff]+")
+
+
+class DocumentSync:
+    """Keeps the open files of a workspace in step. `on_edit` is called after each change of a text."""
+
+    def __init__(self, workspace: Workspace, notices: Notices, on_edit: Callable[[File, TextEdit], None]) -> None:
+        self._workspace = workspace
+        self._notices = notices
+        self._on_edit = on_edit
+        self._out_of_step: set[str] = set()  # Paths.
+        self._unknown_versions: set[str] = set()  # Paths.
+
+    def is_in_step(self, path: str) -> bool:
+        return path not in self._out_of_step
+
+    def version(self, file: File) -> int | None:
+        """Returns the editor's version of a file. None if the file is closed, or if its last change may be lost.
+
+        A save restores the text, but doesn't tell the version, and editors refuse an edit for an older version.
+        """
+        return None if file.path in self._unknown_versions else file.version
+
+    def lose_change(self, path: str) -> None:
+        """Records that the editor may have changed a file in an unknown way."""
+        self._out_of_step.add(path)
+        self._unknown_versions.add(path)
+
+    def reset(self, path: str) -> None:
+        """Records that a file has just been opened or closed, so that its earlier changes no longer matter."""
+        self._out_of_step.discard(path)
+        self._unknown_versions.discard(path)
+        self._notices.forget_no_edits(path)
+
+    def change(self, file: File, version: int, changes: Sequence[types.TextDocumentContentChangeEvent]) -> None:
+        file.version = version
+        self._unknown_versions.discard(file.path)
+        try:
+            for change in changes:
+                if isinstance(change, types.TextDocumentContentChangePartial):
+                    self._replace_range(file, change)
+                else:
+                    self._replace_text(file, change.text)
+        except Exception:
+            self._out_of_step.add(file.path)
+            raise
+
+    def save(self, file: File, text: str) -> None:
+        """Brings a file back in step with the `text` that the editor has saved."""
+        if not self.is_in_step(file.path) or file.tree.document.has_ambiguous_positions:
+            self._replace_text(file, text)
+        elif normalized(text) != normalized(file.tree.text):
+            # Trust neither text until the next save, because either can be out of date.
+            # The editor may have failed to report a change, or the user may have typed while the file was written.
+            self.lose_change(file.path)
+
+    def _replace_range(self, file: File, change: types.TextDocumentContentChangePartial) -> None:
+        mapper = file.mapper
+        start = mapper.offset(change.range.start)
+        end = max(start, mapper.offset(change.range.end))
+        edit = TextEdit(Span(start, end), change.text)
+        if joined := _joined_letter(mapper.document, edit):
+            edit = joined
+        elif not _fits(mapper, change.range):
+            self._out_of_step.add(file.path)
+        # Apply even a change that doesn't fit, so that findings and hovers follow the typing as well as they can.
+        self._apply(file, edit)
+
+    def _replace_text(self, file: File, text: str) -> None:
+        self._apply(file, difference(file.tree.text, text))
+        self._out_of_step.discard(file.path)
+        if not file.tree.document.has_ambiguous_positions:
+            self._notices.forget_no_edits(file.path)
+
+    def _apply(self, file: File, edit: TextEdit) -> None:
+        self._workspace.change(file.path, edit)
+        self._on_edit(file, edit)
+
+
+def _joined_letter(document: Document, edit: TextEdit) -> TextEdit | None:
+    """If `edit` inserts the rest of a letter, returns an edit that replaces the letter's first part with both parts.
+
+    Neovim cuts a long paste into chunks of bytes. For example, one change ends with `e3 81`, and the next starts with
+    `ae`. Together, those bytes are `の`.
+    """
+    at = edit.span.start
+    if at != edit.span.end or not _SURROGATES.match(edit.text) or document.first_lone_return is not None:
+        return None
+    first_part = _SURROGATES.search(document.text)
+    # Accept a position inside `first_part` too, because in UTF-16, Neovim counts `e3 81` as one column.
+    if first_part is None or not first_part.start() < at <= first_part.end():
+        return None
+    # Join UTF-16's surrogate pairs first, because the second half of a pair can look like an invalid byte.
+    text = (first_part[0] + edit.text).encode("utf-16-le", "surrogatepass").decode("utf-16-le", "surrogatepass")
+    text = _INVALID_BYTES.sub(lambda found: encode_text(found[0]).decode("utf-8", "surrogateescape"), text)
+    return TextEdit(Span(*first_part.span()), text)
+
+
+def _fits(mapper: Mapper, range_: types.Range) -> bool:
+    """Returns whether a range surely means the same to the editor and to the server."""
+    document = mapper.document
+    if document.has_ambiguous_positions or range_.start > range_.end:
+        return False
+    # Only the end may be after the last line, which is how some editors say "to the end of the text".
+    if range_.start.line > document.line_at(len(document.text)):
+        return False
+    return not _splits_character(mapper, range_.start) and not _splits_character(mapper, range_.end)
+
+
+def _splits_character(mapper: Mapper, position: types.Position) -> bool:
+    """Returns whether a position is inside a letter, or inside a `\\r\\n`."""
+    offset = mapper.offset(position)
+    found = mapper.position(offset)
+    if found > position:
+        return True  # `offset` was rounded up to the end of the letter.
+    # In LSP, a column after a line's end means that end. But in a file with mixed line endings, Neovim counts the `\r`
+    # as the line's last column. For example, joining two lines there only deletes the `\n`.
+    return position.character == found.character + 1 and mapper.document.text.startswith("\r\n", offset)
