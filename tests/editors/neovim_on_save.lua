@@ -19,7 +19,7 @@ end
 
 -- Reads the file at once, because a fix that arrives after the write is the mistake to catch.
 local function passes_on_disk(name, file, expected)
-  local is_saved = vim.fn.readfile(file)[1] == expected and vim.fn.getbufvar(file, "&modified") == 0
+  local is_saved = table.concat(vim.fn.readfile(file), "\n") == expected and vim.fn.getbufvar(file, "&modified") == 0
   passes(name, function() return is_saved end)
 end
 
@@ -60,6 +60,19 @@ save("write")
 passes_on_disk("saving a buffer that can't be modified", "main.tf", LEGACY)
 vim.bo.modifiable = true
 
+-- A terminal passes a long paste on in chunks of bytes, which can end inside a letter.
+local comments = ("# これは設定の説明です。変更しないでください。\n"):rep(180)
+vim.cmd.edit("pasted.tf")
+wait_for_server()
+vim.fn.setline(1, { "", LEGACY })
+vim.api.nvim_paste(comments:sub(1, 4090), false, 1)
+vim.api.nvim_paste(comments:sub(4091, 8186), false, 2)
+vim.api.nvim_paste(comments:sub(8187), false, 3)
+assert(vim.str_utf_start(comments, 4091) < 0 and vim.str_utf_start(comments, 8187) < 0, "no letter was split")
+save("write")
+passes_on_disk("fix on save, after a paste that splits letters", "pasted.tf", comments .. "\n" .. FIXED)
+
+vim.cmd.buffer("main.tf")
 local client = vim.lsp.get_clients({ name = "splat_ls" })[1]
 local server = vim.api.nvim_get_proc_children(vim.fn.getpid())[1]
 vim.uv.kill(server, "sigstop")

@@ -1,5 +1,5 @@
 // Edits a module in VS Code, from the first squiggle to a file fixed on save.
-// A second window starts with a tfvars file, and shows inlay hints.
+// A second window starts with a tfvars file, shows inlay hints, and fixes the whole workspace.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -173,7 +173,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
   step("message without Python");
 });
 
-await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pictures }, async (page, folder) => {
+const settings = { "files.autoSave": "off" }; // As on the desktop. In a browser, VS Code saves after a second.
+await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pictures, settings }, async (page, folder) => {
   const line = (text) => page.locator(".monaco-editor .view-line", { hasText: text });
   const inExplorer = (name) => page.locator(".explorer-folders-view .monaco-list-row", { hasText: name });
   const write = (file, text) => writeFileSync(path.join(folder, file), text);
@@ -202,4 +203,37 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   write(".vscode/settings.json", "{}");
   await line("live.example.com").waitFor({ state: "detached" });
   step("inlay hints follow tfvars and the setting");
+
+  const names = ["open", "closed", "other"];
+  const code = (name, star) => `locals { ${name} = ["größe 🙂", var.env${star}] }\n`;
+  const run = async (command) => {
+    await page.keyboard.press("F1");
+    await page.keyboard.type(command);
+    await page.locator(".quick-input-list .monaco-list-row", { hasText: command }).first().click();
+  };
+  const saveAndCompare = async (star) => {
+    await run("File: Save All Files");
+    await page.locator(".tab.dirty").first().waitFor({ state: "detached" });
+    for (const name of names) {
+      assert.equal(readFileSync(path.join(folder, `${name}.tf`), "utf8"), code(name, star));
+    }
+  };
+  const allAreEdited = () => page.locator(".tab.dirty").nth(names.length - 1).waitFor();
+  for (const name of names) {
+    write(`${name}.tf`, code(name, ".*"));
+  }
+  await inExplorer("open.tf").dblclick();
+  await squiggle(page, "info").waitFor();
+  await run("Fix All in Workspace");
+  await allAreEdited();
+  await page.screenshot({ path: path.join(pictures, "workspace.png") });
+  await saveAndCompare("[*]");
+  step("fix all in the workspace, in open and closed files");
+
+  await line("open =").click();
+  await page.keyboard.press("Control+Z");
+  await page.getByRole("button", { name: "Undo in 3 Files" }).click();
+  await allAreEdited();
+  await saveAndCompare(".*");
+  step("one Undo reverts all files");
 });

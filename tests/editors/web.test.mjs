@@ -219,7 +219,7 @@ test("without the server, the text can still be edited and saved", async () => {
   await broken.waitForURL(/#text=/);
 });
 
-test("in Node, the server reads the module's other files", async () => {
+test("in Node, the server reads the module's other files, and notices invalid UTF-8", async () => {
   const folder = mkdtempSync(path.join(tmpdir(), "splat-ls-"));
   writeFileSync(path.join(folder, "disks.tf"), 'resource "aws_disk" "all" {\n  for_each = {}\n}\n');
   const server = spawn(process.execPath, [`${web}dist/node/server.mjs`, "--stdio"], { stdio: ["pipe", "pipe", "inherit"] });
@@ -234,6 +234,15 @@ test("in Node, the server reads the module's other files", async () => {
     await editor.sendNotification("textDocument/didOpen", { textDocument: { uri, languageId: "terraform", version: 1, text } });
     const { diagnostics } = await found;
     assert.deepEqual(diagnostics.map(({ code }) => code), ["map-splat"]);
+
+    // A Latin-1 byte has to reach the server, so that the file gets no edits.
+    const warned = new Promise((resolve) => editor.onNotification("window/showMessage", resolve));
+    const params = { textDocument: { uri, version: 2 }, contentChanges: [{ text: "# é\nlocals { a = var.a.*.id }" }] };
+    const change = JSON.stringify({ jsonrpc: "2.0", method: "textDocument/didChange", params });
+    server.stdin.write(`Content-Length: ${change.length}\r\n\r\n${change}`, "latin1");
+    const request = { textDocument: { uri }, range: diagnostics[0].range, context: { diagnostics, only: ["source.fixAll"] } };
+    assert.deepEqual(await editor.sendRequest("textDocument/codeAction", request), []);
+    assert.match((await warned).message, /line 1 isn't valid UTF-8/);
     await editor.sendRequest("shutdown");
     await editor.sendNotification("exit");
     assert.deepEqual(await once(server, "exit"), [0, null]);

@@ -1,5 +1,6 @@
 /** The language server for editors that run it with Node: `node server.mjs --stdio`. */
 
+import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
@@ -15,7 +16,7 @@ process.stdin.on("data", async (data) => {
   received = Buffer.concat([received, data]);
   const server = await started;
   for (let message = nextMessage(); message !== undefined; message = nextMessage()) {
-    receive(server, message);
+    receive(server, decode(server.python, message));
   }
 });
 
@@ -29,16 +30,28 @@ async function start(): Promise<Server> {
 }
 
 /** Takes the first message from what has been received, if it's complete. */
-function nextMessage(): string | undefined {
+function nextMessage(): Buffer | undefined {
   const start = received.indexOf("\r\n\r\n") + 4;
   const length = /content-length: *(\d+)/i.exec(received.toString("latin1", 0, start))?.[1];
   const end = start + Number(length);
   if (length === undefined || received.length < end) {
     return undefined;
   }
-  const message = received.toString("utf8", start, end);
+  const message = received.subarray(start, end);
   received = received.subarray(end);
   return message;
+}
+
+/**
+ * Decodes a message, and keeps its invalid bytes as surrogates, so that the server can join the parts of a letter.
+ *
+ * Node would replace those bytes, and the server wouldn't notice that its text differs from the editor's.
+ */
+function decode(python: Server["python"], message: Buffer): string {
+  if (isUtf8(message)) {
+    return message.toString();
+  }
+  return python.runPython(`bytes.fromhex("${message.toString("hex")}").decode("utf-8", "surrogateescape")`);
 }
 
 function receive({ python, receive }: Server, message: string): void {
