@@ -13,7 +13,7 @@ from tests.support.command_line import CommandLine
 COMMON = 'output "ids" {\n  value = terraform_data.a.*.id\n}\noutput "first" {\n  value = terraform_data.a.*.id[0]\n}\n'
 FIXED = COMMON.replace(".*.id[0]", "[0].id").replace(".*.id", "[*].id")
 PORTABLE = FIXED.replace("terraform_data.a[0].id", "(terraform_data.a[*].id)[0]")
-LIST = 'resource "terraform_data" "a" {\n  count = 2\n}\n'
+LIST = 'resource "terraform_data" "a" {\n  count = 1\n}\n'
 MAP = 'resource "terraform_data" "a" {\n  for_each = { b = 1 }\n}\n'
 
 

@@ -1,7 +1,7 @@
 """An edit of working code keeps more than its value, unless its title says otherwise.
 
 The old and the new code each become the argument of a resource. The engine plans and applies both, and the test
-compares what each resource waits for, and which parts of the argument are unknown or sensitive in the plan.
+compares which instances each resource waits for, which type is stored, and what's unknown or sensitive in the plan.
 """
 
 import random
@@ -17,7 +17,7 @@ from splat_ls.rules import RULES
 from splat_ls.runner.file_checker import check_file
 from tests.support.engine import SEED
 from tests.support.modules import module_of
-from tests.support.terraform import applied_resources, plan_without_failing, write
+from tests.support.terraform import applied_resources, plan_without_failing, predecessors, write
 
 COUNT = 120
 FILES = {
@@ -33,6 +33,10 @@ output "route_id" { value = terraform_data.route.id }
 variable "on" {
   type    = bool
   default = true
+}
+variable "disks" {
+  type    = list(object({ id = string, name = string, tags = map(string) }))
+  default = [{ id = "a", name = "a", tags = {} }]
 }
 variable "password" {
   type      = string
@@ -53,6 +57,8 @@ module "keyed" {
   for_each = toset(["a"])
 }
 resource "terraform_data" "two" { count = 2 }
+resource "terraform_data" "switch" { count = var.on ? 1 : 0 }
+resource "terraform_data" "keyed" { for_each = toset(["a", "b"]) }
 locals {
   db       = { id = terraform_data.two[0].id, name = "db", tags = { name = "db" }, password = var.password }
   web      = { id = "web", name = var.password, tags = { name = terraform_data.two[1].id }, password = "" }
@@ -61,7 +67,8 @@ locals {
 }
 """,
 }
-LISTS = ["module.two", "module.switch", "values(module.keyed)", "local.hosts"]
+LISTS = ["module.two", "module.switch", "values(module.keyed)", "local.hosts", "var.disks"]
+RESOURCES = ["terraform_data.two", "terraform_data.switch", "resource.terraform_data.two"]
 SINGLE_VALUES = ["module.single", "module.two[1]", "local.db", "local.optional"]
 ATTRIBUTES = ["id", "name", "tags"]
 FORMS_OF_ANY_SOURCE = [
@@ -86,8 +93,18 @@ ALWAYS_TRIED = [
     "concat(module.switch[*].tags, [{}])[0]",
     "local.optional[*].name",
     "module.switch.0.id",
+    "terraform_data.two.*.id[0]",
+    "element(terraform_data.two[*].id, 0)",
+    'terraform_data.keyed[*]["a"].id',
+    'join("", terraform_data.switch[*].id)',
+    "var.disks[*].id",
 ]
-LABELS = {"waits for less": "only waits for that output", "is more sensitive": "makes the result sensitive"}
+LABELS = {
+    "waits for less of a module": "only waits for that output",
+    "waits for fewer instances": "only waits for that instance",
+    "may be null in the plan": "a plan may know less",
+    "is more sensitive": "makes the result sensitive",
+}
 """The words in a title that excuse a change."""
 OTHER_MEANINGS = ("(for each element)", "(if it's", "(may change")
 """A title with one of these labels doesn't claim to keep the value."""
@@ -107,7 +124,9 @@ class Effects:
     """What the engine makes of an argument. `unknown` and `sensitive` have the paths of the marked parts."""
 
     value: object
-    dependencies: set[str]
+    stored_type: object
+    predecessors: set[str]
+    may_be_null: bool
     unknown: set[tuple]
     sensitive: set[tuple]
 
@@ -130,6 +149,33 @@ def test_an_edit_keeps_the_order_the_known_values_and_the_marks(tmp_path):
     assert len(edits) > COUNT
 
 
+@pytest.mark.engine
+def test_the_graph_agrees_with_a_real_apply(tmp_path):
+    """`node[1]` only finishes after `short` is created. A reader that waits for `node[1]` finds its file."""
+    text = """
+resource "terraform_data" "node" {
+  count = 2
+  provisioner "local-exec" {
+    command = count.index == 0 ? "true" : "until [ -e short ]; do sleep 0.1; done; touch last_node"
+  }
+}
+"""
+    readers = {"short": "node[0].id", "legacy": "node.*.id[0]", "full": "(node[*].id)[0]", "computed": "node[1 - 1].id"}
+    for name, expression in readers.items():
+        text += f"""
+resource "terraform_data" "{name}" {{
+  input = {expression.replace("node", "terraform_data.node")}
+  provisioner "local-exec" {{ command = "ls > {name}.saw; touch {name}" }}
+}}
+"""
+    plan_without_failing(tmp_path, {"main.tf": text})
+    graph = predecessors(tmp_path)
+    waiting = {name for name in readers if "terraform_data.node[1]" in graph[f"terraform_data.{name}"]}
+    assert waiting == {"legacy", "full", "computed"}
+    applied_resources(tmp_path)
+    assert {name for name in readers if "last_node" in (tmp_path / f"{name}.saw").read_text("utf-8")} == waiting
+
+
 def _needs_no_label(edit, change):
     """A quick fix that the author chooses may wait for more, because a plan refuses a cycle at once.
 
@@ -139,18 +185,23 @@ def _needs_no_label(edit, change):
 
 
 def _expressions(rng):
-    forms = [*product(FORMS_OF_ANY_SOURCE, LISTS + SINGLE_VALUES), *product(FORMS_OF_LISTS, LISTS)]
-    every = [form.replace("SOURCE", source).replace("NAME", name) for form, source in forms for name in ATTRIBUTES]
+    cases = [
+        *product(FORMS_OF_ANY_SOURCE, LISTS + SINGLE_VALUES, ATTRIBUTES),
+        *product(FORMS_OF_LISTS, LISTS, ATTRIBUTES),
+        *product(FORMS_OF_ANY_SOURCE + FORMS_OF_LISTS, RESOURCES, ["id"]),
+    ]
+    every = [form.replace("SOURCE", source).replace("NAME", name) for form, source, name in cases]
     return ALWAYS_TRIED + rng.sample(every, COUNT)
 
 
 def _resource(name, expression):
-    return f'resource "terraform_data" "{name}" {{ triggers_replace = {expression} }}\n'
+    arguments = f"input = {expression}\n  triggers_replace = ({expression}) != null"
+    return f'resource "terraform_data" "{name}" {{\n  {arguments}\n}}\n'
 
 
 def _edits(expression):
     """Yields what fix-all and the menus make of an expression, with the cursor at its start or on its star."""
-    text = _resource("reader", expression)
+    text = f'resource "terraform_data" "reader" {{ input = {expression} }}\n'
     start = text.index(expression)
     module = module_of({**FILES, "main.tf": text})
     tree = module.files["main.tf"]
@@ -172,15 +223,18 @@ def _effects(folder, expressions):
     files = {f"{name}.tf": _resource(name, expression) for expression, name in names.items()}
     changes = {resource["name"]: resource["change"] for resource in plan_without_failing(folder, files)}
     assert [expression for expression, name in names.items() if name not in changes] == []
+    graph = predecessors(folder)
     instances = {resource["name"]: resource["instances"][0] for resource in applied_resources(folder)}
 
     effects = {}
     for expression, name in names.items():
         effects[expression] = Effects(
-            value=instances[name]["attributes"]["triggers_replace"]["value"],
-            dependencies=set(instances[name].get("dependencies", ())),
-            unknown=set(_marked_paths(changes[name]["after_unknown"].get("triggers_replace"))),
-            sensitive=set(_marked_paths(changes[name]["after_sensitive"].get("triggers_replace"))),
+            value=instances[name]["attributes"]["input"]["value"],
+            stored_type=instances[name]["attributes"]["input"]["type"],
+            predecessors=graph[f"terraform_data.{name}"],
+            may_be_null=bool(changes[name]["after_unknown"].get("triggers_replace")),
+            unknown=set(_marked_paths(changes[name]["after_unknown"].get("input"))),
+            sensitive=set(_marked_paths(changes[name]["after_sensitive"].get("input"))),
         )
     return effects
 
@@ -200,10 +254,14 @@ def _marked_paths(marks, path=()):
 def _changes(old, new):
     if new.value != old.value:
         yield "has another value"
-    if not old.dependencies <= new.dependencies:
-        yield "waits for less"
-    if not new.dependencies <= old.dependencies:
+    if new.stored_type != old.stored_type:
+        yield "has another type"
+    for address in old.predecessors - new.predecessors:
+        yield "waits for less of a module" if address.startswith("module.") else "waits for fewer instances"
+    if not new.predecessors <= old.predecessors:
         yield "waits for more"
+    if new.may_be_null and not old.may_be_null:
+        yield "may be null in the plan"
     if not _is_within(new.unknown, old.unknown):
         yield "is less known"
     if not _is_within(new.sensitive, old.sensitive):

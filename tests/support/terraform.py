@@ -9,6 +9,7 @@ import subprocess
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass
+from graphlib import TopologicalSorter
 from pathlib import Path
 
 from tests.support.engine import binary
@@ -100,6 +101,24 @@ def plan_without_failing(folder: Path, texts: Mapping[str, str]) -> list[dict]:
         for path in failing:
             (folder / path).unlink()
     return json.loads(_run(folder, "show", "-json", "plan").stdout)["resource_changes"]
+
+
+def predecessors(folder: Path) -> dict[str, set[str]]:
+    """Returns the resource instances that each instance waits for, by address, when the saved plan is applied.
+
+    The state can't tell, because its `dependencies` only name whole blocks.
+    """
+    done = _run(folder, "graph", "-plan=plan")
+    assert not done.returncode, done.stderr[:3000]
+    edges = defaultdict(set)
+    for later, earlier in re.findall(r'"\[root\] (.*)" -> "\[root\] (.*)"', done.stdout):
+        edges[later].add(earlier)
+    reachable = {}
+    for node in TopologicalSorter(edges).static_order():
+        reachable[node] = edges[node].union(*(reachable[earlier] for earlier in edges[node]))
+    # A node such as `terraform_data.a (expand)` stands for a block, and creates nothing.
+    instances = {node for node in reachable if "terraform_data." in node and not node.endswith(")")}
+    return {node: reachable[node] & instances for node in instances}
 
 
 def applied_resources(folder: Path) -> list[dict]:

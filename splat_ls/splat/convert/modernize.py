@@ -21,13 +21,14 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count
 from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.splat.convert.conversion import Conversion
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
 from splat_ls.terraform.semantic.splats import Splat, splats
 
 
-def modern_idiom(context: NodeContext) -> str | None:
+def modern_idiom(context: NodeContext) -> Conversion | None:
     """Returns the modern code for an old idiom. None for other nodes, or if the value could change."""
     match context.node:
         case Call(name="element", arguments=(list_, Number(text="0"))):
@@ -43,10 +44,10 @@ def modern_idiom(context: NodeContext) -> str | None:
     return None
 
 
-def _first(context: NodeContext, list_: Expression) -> str | None:
+def _first(context: NodeContext, list_: Expression) -> Conversion | None:
     """Writes the first element of `x[*].a` as `x[0].a`, and that of `concat(x[*].a, [b])` as `try(x[0].a, b)`."""
     if splat := _indexable_splat(context, list_):
-        return _indexed(splat, "0")
+        return Conversion(_indexed(splat, "0"))
     match unwrap(list_):
         case Call(name="concat", arguments=(first, second), expand=False):
             splat = _indexable_splat(context, first)
@@ -56,7 +57,7 @@ def _first(context: NodeContext, list_: Expression) -> str | None:
     return None
 
 
-def _with_fallback(splat: Splat, fallback: Expression) -> str | None:
+def _with_fallback(splat: Splat, fallback: Expression) -> Conversion | None:
     """Returns `try(x[0].a, fallback)`, unless the result may be a collection.
 
     `try` makes a whole collection unknown if one member is only known after apply.
@@ -69,10 +70,10 @@ def _with_fallback(splat: Splat, fallback: Expression) -> str | None:
     example = element if element.type.kinds else default
     if not example.is_primitive or default.is_collection:
         return None
-    return f"try({_indexed(splat, '0')}, {context.placed.text_of(fallback)})"
+    return _try_first(splat, context.placed.text_of(fallback))
 
 
-def _with_own_index(context: NodeContext, list_: Expression) -> str | None:
+def _with_own_index(context: NodeContext, list_: Expression) -> Conversion | None:
     """Returns `x[count.index].a` for `element(x[*].a, count.index)`.
 
     The enclosing block must have the same `count` as `x`, so that the index of `element` never wraps around.
@@ -83,10 +84,10 @@ def _with_own_index(context: NodeContext, list_: Expression) -> str | None:
     block = context.module.declaration(splat.source_code)
     if block is None or not has_same_count(context, block):
         return None
-    return _indexed(splat, "count.index")
+    return Conversion(_indexed(splat, "count.index"))
 
 
-def _only(context: NodeContext, condition: Expression, result: Expression) -> str | None:
+def _only(context: NodeContext, condition: Expression, result: Expression) -> Conversion | None:
     """Returns `one(x[*].a)` for `length(x) > 0 ? x[0].a : null`, if `x` has one instance at most."""
     match unwrap(condition):
         case Binary(operator=">", left=Call(name="length", arguments=(counted,)), right=Number(text="0")):
@@ -100,11 +101,11 @@ def _only(context: NodeContext, condition: Expression, result: Expression) -> st
     for position, step in enumerate(reference.steps):
         if number_of(step) == 0 and context.source_text[reference.start : step.start] == address:
             steps = equivalent_steps(reference, context.source_text, start=position + 1)
-            return f"one({address}[*]{steps})"
+            return Conversion(f"one({address}[*]{steps})")
     return None
 
 
-def _only_or_empty(context: NodeContext, list_: Expression) -> str | None:
+def _only_or_empty(context: NodeContext, list_: Expression) -> Conversion | None:
     """Returns `try(x[0].a, "")` for `join("", x[*].a)`, if `x` has one instance at most."""
     splat = _indexable_splat(context, list_)
     if splat is None:
@@ -120,7 +121,7 @@ def _only_or_empty(context: NodeContext, list_: Expression) -> str | None:
     # For example, `try(join("", x[*].name), "none")` gives "none" for a null name.
     if context.enclosing_try and element.null is not Nullness.NEVER:
         return None
-    return f'try({_indexed(splat, "0")}, "")'
+    return _try_first(splat, '""')
 
 
 def _indexable_splat(context: NodeContext, node: Expression) -> Splat | None:
@@ -140,6 +141,14 @@ def _indexable_splat(context: NodeContext, node: Expression) -> Splat | None:
     if context.enclosing_try and not never_fails(splat.source_value, splat.site.each_steps):
         return None
     return splat
+
+
+def _try_first(splat: Splat, fallback: str) -> Conversion:
+    """Returns `try(x[0].a, fallback)`, with a label, because `try` forgets all that a plan knows of an unknown value.
+
+    For example, a plan knows that `join("", x[*].id) != null`, but not that `try(x[0].id, "") != null`.
+    """
+    return Conversion(f"try({_indexed(splat, '0')}, {fallback})", remark="a plan may know less")
 
 
 def _indexed(splat: Splat, index: str) -> str:

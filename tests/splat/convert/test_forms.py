@@ -238,10 +238,10 @@ def test_refused(expression: str, reason: str) -> None:
         ('module "m" {\n  source = "./m"\n  typed = %s\n}\n', False),
         ('module "m" {\n  source = "./m"\n  untyped = %s\n}\n', True),
         ('resource "terraform_data" "a" {\n  triggers_replace = %s\n}\n', True),
-        ('resource "terraform_data" "a" {\n  input = %s\n}\nlocals { b = terraform_data.a.output == [] }\n', True),
+        ('resource "terraform_data" "a" {\n  input = %s\n}\n', True),
         ('resource "terraform_data" "a" {\n  for_each = { a = %s }\n  input = each.value == []\n}\n', True),
         ('resource "terraform_data" "a" {\n  for_each = toset(%s)\n  input = each.value == var.any\n}\n', False),
-        ('resource "terraform_data" "a" {\n  input = %s\n}\nlocals { b = terraform_data.a.output[0] == [] }\n', False),
+        ('resource "terraform_data" "a" {\n  input = toset(%s)\n}\n', False),
         ('resource "a" "b" {\n  dynamic "c" {\n    for_each = [%s]\n    labels   = c.value == []\n  }\n}\n', True),
     ],
 )
@@ -251,16 +251,9 @@ def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
     assert converted[0] == block % ("flatten(var.list[*].name)" if needs_tuple else "var.list[*].name")
 
 
-@pytest.mark.parametrize(("repetition", "key"), [("count = 1", "0"), ("for_each = { a = 1 }", '"a"')])
-def test_readers_of_an_instance(repetition, key):
-    block = f'resource "terraform_data" "a" {{\n  {repetition}\n  input = {LOOP}\n}}\n'
-    assert "`==`" in menu(block + LOCAL % f"terraform_data.a[{key}].output == []", FILES)[0].title
-
-
-def test_reader_of_an_element_of_the_input():
+def test_a_conversion_that_cannot_keep_the_stored_type_has_a_label():
     block = f'resource "terraform_data" "a" {{\n  input = {LOOP}\n}}\n'
-    converted, _ = rewrites(block + LOCAL % "terraform_data.a.output[0] == var.one.tags", FILES)
-    assert "input = var.list[*].tags" in converted[0]
+    assert menu(block, FILES)[0].title == "Convert to a splat (may change the result of `input`)"
 
 
 def test_locals_that_read_each_other():

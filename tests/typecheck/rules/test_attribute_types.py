@@ -36,12 +36,19 @@ def findings(value: str, argument: str = "subnet_ids") -> tuple[list[str], list[
 @pytest.mark.parametrize(
     ("value", "fixes"),
     [
-        ("aws_instance.web.*.private_ip[0]", ["aws_instance.web[0].private_ip"]),
+        ("aws_instance.web.*.private_ip[0]", ["(aws_instance.web[*].private_ip)[0]", "aws_instance.web[0].private_ip"]),
         (
             "aws_instance.web.*.ipv6_addresses[0]",
-            ["aws_instance.web[0].ipv6_addresses", "aws_instance.web[*].ipv6_addresses[0]"],
+            [
+                "(aws_instance.web[*].ipv6_addresses)[0]",
+                "aws_instance.web[*].ipv6_addresses[0]",
+                "aws_instance.web[0].ipv6_addresses",
+            ],
         ),
-        ("aws_instance.web.*.vpc_security_group_ids[0]", ["aws_instance.web[0].vpc_security_group_ids"]),
+        (
+            "aws_instance.web.*.vpc_security_group_ids[0]",
+            ["(aws_instance.web[*].vpc_security_group_ids)[0]", "aws_instance.web[0].vpc_security_group_ids"],
+        ),
         ('aws_instance.web.*.tags["Name"]', ['aws_instance.web[*].tags["Name"]']),
         ("var.hosts.*.name[0]", ["var.hosts[0].name"]),
         ("var.hosts.*.disks[0]", ["var.hosts[0].disks", "var.hosts[*].disks[0]"]),

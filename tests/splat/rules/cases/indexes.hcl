@@ -17,13 +17,15 @@ locals { a = aws_instance.maybe.*.ipv6_addresses[var.size] }
 
 locals { a = aws_instance.web.*.ipv6_addresses[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> manual: Use `aws_instance.web[0].ipv6_addresses`
+#> manual: Use `(aws_instance.web[*].ipv6_addresses)[0]`
 #> manual: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
+#> manual: Use `aws_instance.web[0].ipv6_addresses` (only waits for that instance)
 
 ### Only for a resource's attribute that's known to be a list may the index be meant for each element
 locals { a = other_thing.two.*.id[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
-#> safe: Use `other_thing.two[0].id`
+#> safe: Use `(other_thing.two[*].id)[0]`
+#> manual: Use `other_thing.two[0].id` (only waits for that instance)
 
 locals { a = var.any.*.id[0] }
 #>           ^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax

@@ -301,7 +301,7 @@ locals { a = [for n, id in terraform_data.sorted[*].id : "${n + 1}. ${id}"] }
 ### The key of an instance directly after the splat works
 locals { a = terraform_data.site[*]["eu"].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> manual: Use `[terraform_data.site["eu"].id]`
+#> manual: Use `[terraform_data.site["eu"].id]` (only waits for that instance)
 
 resource "aws_instance" "this" { subnet_id = terraform_data.site[*]["eu"].id }
 #>                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
@@ -311,7 +311,7 @@ variable "keys" { default = ["eu"] }
 resource "aws_vpc" "keyed" { for_each = toset(var.keys) }
 locals { a = aws_vpc.keyed[*].eu.id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `aws_vpc.keyed` uses `for_each`, so it's a map, not a list
-#> manual: Use `[aws_vpc.keyed["eu"].id]`
+#> manual: Use `[aws_vpc.keyed["eu"].id]` (only waits for that instance)
 
 ### A position after the splat
 locals { a = var.sites.*.ips[0] }

@@ -20,6 +20,7 @@ locals {
   d = module.net.*[0]["id"]
 #>    ^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(module.net[*])[0]["id"]`
+#> manual: Use `module.net[0]["id"]`
   e = module.net[*].id[0]
 #>    ^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
 #> unsafe: Use `(module.net[*].id)[0]`
@@ -29,7 +30,7 @@ locals {
 output "id" { value = "a" }
 output "ips" { value = ["a"] }
 
-### A computed index, a resource and an output's own list lose nothing
+### A computed index and an output's own list lose nothing
 module "net" {
   source = "./net"
   count  = 2
@@ -38,9 +39,9 @@ locals {
   a = module.net.*.id[var.size]
 #>    ^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `module.net[var.size].id`
-  b = terraform_data.three.*.id[0]
+  b = terraform_data.three.*.id[var.size]
 #>    ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
-#> safe: Use `terraform_data.three[0].id`
+#> safe: Use `terraform_data.three[var.size].id`
   c = module.net[0].subnets.*.id[0]
 #>    ^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `module.net[0].subnets[0].id`
@@ -112,3 +113,66 @@ locals {
 }
 #- net/main.tf
 output "id" { value = "a" }
+
+### A literal index keeps waiting for every instance
+data "aws_subnet" "two" { count = 2 }
+locals {
+  a = terraform_data.three.*.id[0]
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(terraform_data.three[*].id)[0]`
+#> manual: Use `terraform_data.three[0].id` (only waits for that instance)
+  b = resource.terraform_data.three.*[1].id
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(resource.terraform_data.three[*])[1].id`
+#> manual: Use `resource.terraform_data.three[1].id` (only waits for that instance)
+  c = data.aws_subnet.two.*.id[0]
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(data.aws_subnet.two[*].id)[0]`
+#> manual: Use `data.aws_subnet.two[0].id` (only waits for that instance)
+}
+
+### A local, one instance and failing code have no order to lose
+locals {
+  all = terraform_data.three
+  a   = local.all.*.id[0]
+#>      ^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `local.all[0].id`
+  b   = terraform_data.one.*.id[0]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `terraform_data.one[0].id`
+  c   = terraform_data.three[*].id[0]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
+#> unsafe: Use `terraform_data.three[0].id`
+#> unsafe: Use `(terraform_data.three[*].id)[0]`
+}
+
+### A longer reference needs an attribute that surely exists
+resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
+resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
+locals {
+  a = var.on ? aws_instance.maybe.*.tags.Name[0] : ""
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `aws_instance.maybe[0].tags.Name`
+  b = var.on ? aws_instance.maybe.*.gone[0] : ""
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(aws_instance.maybe[*].gone)[0]`
+#> manual: Use `aws_instance.maybe[0].gone`
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint unknown-attribute: `gone` isn't among the known attributes
+  c = var.on ? aws_instance.maybe.*[0].gone : ""
+#>             ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(aws_instance.maybe[*])[0].gone`
+#> manual: Use `aws_instance.maybe[0].gone`
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint unknown-attribute: `gone` isn't among the known attributes
+  d = var.on ? other_thing.maybe.*.name[0] : ""
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(other_thing.maybe[*].name)[0]`
+#> manual: Use `other_thing.maybe[0].name`
+  e = var.on ? aws_instance.web[0].root_block_device.*.volume_id[0] : ""
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `aws_instance.web[0].root_block_device[0].volume_id`
+  f = var.on ? aws_instance.web[0].root_block_device.*.gone[0] : ""
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(aws_instance.web[0].root_block_device[*].gone)[0]`
+#> manual: Use `aws_instance.web[0].root_block_device[0].gone`
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint unknown-attribute: `gone` isn't among the known attributes
+}
