@@ -29,6 +29,7 @@ from splat_ls.lint.failures.unexpected_failures import unexpected_failures
 from splat_ls.lint.fixes.brackets import bracket_fixes
 from splat_ls.lint.fixes.fix import Candidate, CauseFix, Fix, as_unsafe
 from splat_ls.lint.fixes.replace import replace_node
+from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.lint.messages.phrases import as_clause, attribute_name
 from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, Violation
 from splat_ls.lint.settings import Severity
@@ -233,7 +234,7 @@ def _cause_fixes(site: FailureSite, at_the_use: Iterable[Candidate]) -> Iterator
         yield from (CauseFix(cause.context, fix) for fix in bracket_fixes(cause.context, cause.context.node))
     elif cause.kind is CauseKind.EMPTY_FALLBACK:
         yield CauseFix(cause.context, replace_node(cause.context, cause.repair))
-    else:
+    elif cause.kind is not CauseKind.NESTED_LISTS or not is_nested_by_other_mistake(cause.context):
         yield CauseFix(cause.context, as_unsafe(replace_node(cause.context, cause.repair)))
     # Also offer a fix for each of the less likely causes. Without `as_unsafe`, these fixes are only applied by hand.
     for other in other_causes:

@@ -148,6 +148,10 @@ def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name:
     if site.is_at_first_step:
         traversal, _ = site.position
         return mentions(traversal.source, key_name)
+    if loop.value_name not in ("k", "key", "name", *COUNTERS):
+        # Unless the second variable is named like a key, the loop is meant to invert the map.
+        # For example, `{ for name, host in x : host => name }` lacks the `.ip` of `host.ip`.
+        return False
     return isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, key_name)
 
 

@@ -37,7 +37,12 @@ from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.strings import string_fixes
-from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items, picks_from_nested_lists
+from splat_ls.lint.heuristics.nesting import (
+    is_nested_by_other_mistake,
+    is_nested_by_wrong_index,
+    list_items,
+    picks_from_nested_lists,
+)
 from splat_ls.lint.heuristics.single_objects import is_assigned_block, is_one_object
 from splat_ls.lint.heuristics.switches import is_switch_iteration
 from splat_ls.lint.heuristics.typos import attribute_names
@@ -145,7 +150,7 @@ def _list_for_one_value(context: NodeContext, expected: Type) -> Iterator[Fix | 
     elif isinstance(context.consumer, Call):
         if not for_all_elements and expected.kinds <= SCALARS:
             yield _call_for_each_element(context)
-    elif expected.kind is Kind.MAP:
+    elif expected.kind is Kind.MAP and not _is_list_of_records(context):
         # Merge a list of maps where one map is expected, as in `tags = x[*].tags`.
         yield replace_node(context, f"merge({context.text}...)")
     elif splat:
@@ -180,6 +185,8 @@ def _other_list(context: NodeContext) -> Fix | None:
     """Returns the fix for a list or set where another type of list is expected, such as a flat list."""
     value = context.value()
     if any(element.is_sequence for element in (value.each, *value.members)):
+        if is_nested_by_other_mistake(context):
+            return None
         fix = replace_node(context, f"flatten({context.text})")
         in_locals = [part for part in upstream(context) if part.attribute.identity != context.attribute.identity]
         if any(list_items(part) for part in in_locals if isinstance(part.node, Tuple)):
@@ -336,6 +343,8 @@ def _call_with_list(context: NodeContext) -> Fix | None:
         # `merge` with several lists means `concat`, as in `merge(var.workers, var.helpers)`.
         # Expanding the lists would collapse all of their elements into one object.
         return replace_node(whole, whole.text.replace("merge", "concat", 1))
+    if call.name == "merge" and _is_list_of_records(context):
+        return None
     if call.arguments[-1] is context.outer.node and len(call.arguments) > len(known.parameters):
         # Expand the last argument of a variadic function, as in `max(var.ports...)`.
         return as_unsafe(replace_node(whole, with_expansion(call, context.source_text)))
@@ -343,6 +352,15 @@ def _call_with_list(context: NodeContext) -> Fix | None:
         return None
     # Only the last argument can be expanded, so `max(var.ports, 1)` becomes `max(max(var.ports...), 1)`.
     return replace_node(context, f"{call.name}({context.text}...)")
+
+
+def _is_list_of_records(context: NodeContext) -> bool:
+    """Returns whether a list may have several elements, all with the same attributes, such as `name` and `value`.
+
+    Merging such elements would only keep the last one.
+    """
+    value = context.value()
+    return value.length != 1 and bool(value.each.type.attributes)
 
 
 def _lacks_arguments(call: Call) -> bool:

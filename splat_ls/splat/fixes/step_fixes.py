@@ -20,7 +20,7 @@ from splat_ls.lint.fixes.indexes import FOR_EACH_ELEMENT, index_first, movable_i
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.lint.fixes.replace import replace_node, with_replaced
 from splat_ls.lint.heuristics.instance_keys import is_nested_block
-from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index
+from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.lint.heuristics.switches import has_at_most_one
 from splat_ls.lint.heuristics.typos import attribute_names
 from splat_ls.terraform.semantic.references import definition, number_of, prefix
@@ -38,7 +38,7 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         # `list["*"]` is an attempt at a splat.
         yield replace_node(context, "[*]", site.step)
         return
-    if is_nested_by_wrong_index(context):
+    if is_nested_by_other_mistake(context):
         return  # The mistake is in the loop's source: `[for nic in x[*].nics[i][*] : nic.ip]`.
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
@@ -69,7 +69,9 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield for_all if may_lack_name or context.consuming_function == "length" else as_unsafe(for_all)
         if _is_search(definition(context.module, collection)):
             yield alternative(replace_node(context, f"one({every})"))
-        if site.failure.actual.length == 1:
+        # Ask for the length in all iterations, because in a loop, the failure only has the list of the first one.
+        # For example, in `[for hosts in local.by_zone : hosts.ip]`, a later zone may have more hosts.
+        if context.value(collection).length == 1:
             yield as_unsafe(replace_node(context, f"{code}[0]{steps}"))
         if Kind.SET in site.failure.actual.type.kinds:
             # Offer `one` for a set, because `[0]` fails on sets.

@@ -40,7 +40,7 @@ from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.replace import element_name, replace_node
 from splat_ls.lint.heuristics.key_order import numeric_key_uses
-from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index
+from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.terraform.index.declaration import block_address
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
@@ -59,7 +59,7 @@ def with_known_keys(context: NodeContext) -> Iterator[Fix | None]:
     # Offer nothing for a sensitive value, because keys must not be derived from it.
     if value.sensitive_within is Tristate.YES:
         return
-    if element.is_sequence and is_nested_by_wrong_index(context):
+    if element.is_sequence and is_nested_by_other_mistake(context):
         return
     splat = plain_splat(context.unwrapped)
     if splat and not splat.each_code and splat.role is SplatRole.UNKNOWN and splat.in_plan.source_value.is_map:

@@ -241,7 +241,7 @@ def test_refused(expression: str, reason: str) -> None:
         ('resource "terraform_data" "a" {\n  input = %s\n}\n', True),
         ('resource "terraform_data" "a" {\n  for_each = { a = %s }\n  input = each.value == []\n}\n', True),
         ('resource "terraform_data" "a" {\n  for_each = toset(%s)\n  input = each.value == var.any\n}\n', False),
-        ('resource "terraform_data" "a" {\n  input = toset(%s)\n}\n', False),
+        ('resource "terraform_data" "a" {\n  input = join(",", %s)\n}\n', False),
         ('resource "a" "b" {\n  dynamic "c" {\n    for_each = [%s]\n    labels   = c.value == []\n  }\n}\n', True),
     ],
 )

@@ -266,3 +266,62 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[var.size]` applies to each `nics`, not to the list
 #> manual: Use `local.parts[var.size].nics`
 }
+
+### One element that's picked from brackets doesn't become all elements
+locals {
+  ids = [terraform_data.three[*].id]
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  a   = join(",", [local.ids[0]])
+#>                ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  b   = join(",", [local.ids.0, "a"])
+#>                ^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#>                 ^^^^^^^^^^^ information legacy-index: Legacy index syntax
+#> safe: Use `local.ids[0]`
+  c   = sort([element([terraform_data.three[*].id], var.size)])
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+  d   = [for id in local.ids : join(",", [id])]
+#>                                       ^^^^ warning bracketed-splat: The brackets create a list of lists
+  e   = join(",", [one(local.ids)])
+#>                ^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+}
+resource "aws_lb" "first" { subnets = [local.ids[0]] }
+#>                                    ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+
+### Nor does `flatten` turn that element into all elements
+locals {
+  ids = [terraform_data.three[*].id]
+  a   = join(",", [for i in [0] : local.ids[i]])
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+  b   = contains([local.ids[0]], "a")
+#>      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+}
+
+### A list that's picked from a real list of lists loses its brackets
+locals {
+  a = join(",", [element(var.teams[*].users, 0)])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `element(var.teams[*].users, 0)` (without the brackets)
+  b = join(",", [flatten([terraform_data.three[*].id])])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `flatten([terraform_data.three[*].id])` (without the brackets)
+}
+
+### The first iteration doesn't decide on an index
+locals {
+  by_zone = { a = [{ ip = "1" }], b = [{ ip = "2" }, { ip = "3" }] }
+  singles = { a = [{ ip = "1" }], b = [{ ip = "2" }] }
+  a       = [for zone, hosts in local.by_zone : "${zone}: ${hosts.ip}"]
+#>                                                          ^^^^^^^^ error missing-splat: `hosts` is a list, so it has no `ip`
+#> guess: Use `hosts[0].ip` (only the first)
+  b       = [for zone, hosts in local.singles : "${zone}: ${hosts.ip}"]
+#>                                                          ^^^^^^^^ error missing-splat: `hosts` is a list, so it has no `ip`
+#> unsafe: Use `hosts[0].ip`
+}
+resource "terraform_data" "zone" {
+  for_each = local.by_zone
+  input    = upper(each.value.ip)
+#>                 ^^^^^^^^^^^^^ error missing-splat: `each.value` is a list, so it has no `ip`
+#> guess: Use `each.value[0].ip` (only the first)
+}

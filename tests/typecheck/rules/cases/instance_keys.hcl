@@ -64,7 +64,7 @@ resource "aws_instance" "this" {
 #> manual: Use `var.hosts[*].nics[0]` (for each element)
   ami   = var.hosts.name
 #>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
-#> guess: Use `var.hosts[0].name` (only the first)
+#> manual: Use `var.hosts[0].name`
 }
 
 resource "terraform_data" "some" { for_each = { for key, site in var.sites : key => site if var.on } }

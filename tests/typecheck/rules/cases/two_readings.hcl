@@ -206,3 +206,95 @@ locals { a = length(terraform_data.lists.input.ips) > 0 }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
 #> manual: Use `terraform_data.lists[0].input.ips`
 #> guess: Use `terraform_data.lists[*].input.ips` (all instances)
+
+### Inverting a map isn't a swap of the loop variables
+locals { a = { for name, site in var.sites : site => name } }
+#>                                           ^^^^ warning type-mismatch: A key must be a string, not an object
+
+### Merging records would only keep the last one
+variable "settings" { default = [{ name = "a", value = "1" }, { name = "b", value = "2" }] }
+variable "pairs" { type = list(object({ name = string, value = string })) }
+locals {
+  a = merge(var.tags, var.pairs)
+#>                    ^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+  b = merge(var.pairs, var.tags)
+#>          ^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+  c = merge(var.settings)
+#>          ^^^^^^^^^^^^ warning type-mismatch: With the default of `var.settings`, `merge` takes maps, not a list
+  d = merge([for name in var.names : { name = name }])
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+  e = merge([{ name = "a", value = 1 }, { name = "b", value = "2" }])
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+}
+resource "aws_vpc" "tagged" { tags = var.pairs }
+#>                                   ^^^^^^^^^ error type-mismatch: `tags` takes a map, not a list
+
+### Maps with different keys can be merged
+locals {
+  a = merge([for name in var.names : { (name) = 1 }])
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+#> unsafe: Use `merge([for name in var.names : { (name) = 1 }]...)` for the whole call
+  b = merge([{ a = 1 }, { b = 2 }])
+#>          ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+#> unsafe: Use `merge([{ a = 1 }, { b = 2 }]...)` for the whole call
+  c = merge([{ a = 1 }])
+#>          ^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+#> unsafe: Use `merge([{ a = 1 }]...)` for the whole call
+#> manual: Use `{ a = 1 }` (without the brackets)
+}
+
+### A neighbor picks another instance from a splat
+resource "terraform_data" "parentheses" {
+  count            = 3
+  input            = (terraform_data.three[*].id)[0]
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> manual: Use `terraform_data.three[0].id`
+}
+resource "terraform_data" "legacy" {
+  count            = 3
+  input            = terraform_data.three.*.id[2 - count.index]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `terraform_data.three[2 - count.index].id`
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> manual: Use `terraform_data.three[2 - count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+resource "terraform_data" "wrapping" {
+  count            = 3
+  input            = element(terraform_data.three[*].id, count.index + 1)
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+resource "terraform_data" "misplaced" {
+  count            = 3
+  input            = terraform_data.three[*].id[0]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
+#> unsafe: Use `terraform_data.three[0].id`
+#> unsafe: Use `(terraform_data.three[*].id)[0]`
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> manual: Use `terraform_data.three[count.index].id`
+#> manual: Use `terraform_data.three[0].id`
+}
+resource "terraform_data" "same_instance" {
+  count            = 3
+  input            = element(terraform_data.three[*].id, count.index)
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
+resource "terraform_data" "all_instances" {
+  count            = 3
+  input            = terraform_data.three[*].id
+  triggers_replace = upper(terraform_data.three.id)
+#>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.three[count.index].id`
+#> guess: Use `terraform_data.three[0].id` (only the first)
+}
