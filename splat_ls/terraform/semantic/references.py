@@ -79,7 +79,7 @@ class BlockReference(Record):
             return isinstance(self.key, LegacyIndexStep)
         index = self.context.attribute.context_of(self.key.key)
         if isinstance(index.node, Variable):
-            return index.likely_kinds == {Kind.NUMBER}
+            return index.likely_kinds() == {Kind.NUMBER}
         return index.value().type.kind is Kind.NUMBER
 
     @property
