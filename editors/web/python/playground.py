@@ -12,10 +12,10 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from splat_ls.server.connection import Connection
+from splat_ls.base.document import Document, Encoding
 from splat_ls.hcl.syntax.lexer import INVALID, Token, lex
 from splat_ls.hcl.syntax.parser import parse_expression, why_unparsable
-from splat_ls.base.document import Document, Encoding
+from splat_ls.server.connection import Connection
 
 _HEADER = re.compile(r"IDENT( IDENT| STRING)* LBRACE")
 _FULL_SYNC = 1
