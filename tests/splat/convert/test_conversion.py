@@ -109,7 +109,8 @@ def test_convert_accepts_a_doubt_with_unsafe_and_explain_states_it(splat_ls: Com
 )
 def test_convert_says_why_a_loop_is_no_splat(splat_ls: CommandLine, loop: str, reason: str) -> None:
     ran = splat_ls(f"convert --to splat '{loop}'")
-    assert (ran.status, ran.out, ran.err) == (1, "", f"Can't convert `{loop}`. A splat {reason}.\n")
+    failure = "The code fails: `for` takes a list or map, not a string.\n" if '"abc"' in loop else ""
+    assert (ran.status, ran.out, ran.err) == (1, "", f"{failure}Can't convert `{loop}`. A splat {reason}.\n")
 
 
 @pytest.mark.parametrize(
