@@ -157,3 +157,13 @@ def test_explain_warns_of_invalid_settings(splat_ls):
     ran = splat_ls("explain var.on")
     assert ran.status == 0
     assert ran.err.endswith(".splat-ls.toml:1: Unknown setting `var_files`. Did you mean `var-files`?\n")
+
+
+def test_a_stray_tfvars_file_does_not_lead_out_of_the_repository(splat_ls, monkeypatch):
+    splat_ls.write({"outside.tf": 'variable "a" {}\nlocals { b = var.a.*.id }\n'})
+    splat_ls.write({"inner/.git/HEAD": "", "inner/app/main.tf": "", "inner/stray.tfvars": "a = []\n"})
+    assert "outside.tf" in splat_ls("check inner").out, "from the module's folder, `inner` may be a submodule"
+    monkeypatch.chdir("inner")
+    ran = splat_ls("check")
+    assert ran.status == 0
+    assert "1 tfvars file belongs to no module" in ran.out

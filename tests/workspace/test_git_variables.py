@@ -105,3 +105,16 @@ def test_no_setting_makes_git_run_a_program(repository, monkeypatch):
     monkeypatch.setenv("GIT_CONFIG_PARAMETERS", "'core.fsmonitor=echo > ran'")
     assert findings(repository) == WITHOUT_PRIVATE
     assert not (repository / "ran").exists()
+
+
+@pytest.mark.parametrize(
+    ("work_tree", "expected"),
+    [("{}", WITH_PRIVATE), ("{}/..", WITHOUT_PRIVATE), ("{}/other", WITHOUT_PRIVATE), (".", WITHOUT_PRIVATE)],
+)
+def test_an_absolute_work_tree_chooses_another_repository(repository, monkeypatch, work_tree, expected):
+    (repository / ".gitignore").replace(repository / ".git/info/exclude")
+    git(repository, "init --bare ../second.git")
+    monkeypatch.chdir(repository)
+    monkeypatch.setenv("GIT_DIR", str(repository.with_name("second.git")))
+    monkeypatch.setenv("GIT_WORK_TREE", work_tree.format(repository))
+    assert findings(repository) == expected
