@@ -64,6 +64,7 @@ locals { nested = [var.hosts] }
         ('input = [for key in ["b"] : terraform_data.m[key].id]', "type-mismatch", "wrong-instance-key"),
         ("input = { a = var.hosts }[*].name", "unknown-attribute", "map-splat"),
         ('input = "id-${tomap({ a = var.hosts })[*].name}"', "splat-in-string", "map-splat"),
+        ('input = tomap({ a = "b" })[*].value', "unknown-attribute", "map-splat"),
         ("input = terraform_data.*.id", "legacy-splat", "invalid-splat"),
         ("input = merge(terraform_data.m.*...)", "map-splat", "legacy-splat"),
     ],

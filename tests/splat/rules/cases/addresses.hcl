@@ -83,3 +83,14 @@ import {
 ### Elsewhere, from and to are ordinary names
 resource "other_thing" "alert" { to = var.hosts[*].name }
 locals { from = var.hosts[*].name }
+
+### A provider's nested block takes splats, whatever its name
+resource "other_thing" "router" {
+  import { to = terraform_data.three[*].id }
+  task { depends_on = terraform_data.three.*.id }
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.three[*].id`
+  lifecycle { replace_triggered_by = [terraform_data.three[*].id] }
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: `replace_triggered_by` takes no splats
+#> manual: Use `terraform_data.three` (on any change)
+}

@@ -679,3 +679,39 @@ locals { a = keys(module.net[*]) }
 #- net/main.tf
 output "a" { value = "a" }
 output "b" { value = "b" }
+
+### The keys and values of a map
+variable "ips" {
+  type    = map(string)
+  default = { web = "10.0.0.1" }
+}
+locals {
+  ports = { web = [80], db = [5432] }
+  users = { ann = { id = 1 } }
+  a     = var.ips[*].value
+#>        ^^^^^^^^^^^^^^^^ warning map-splat: With its default, `var.ips` is a map, not a list
+#> manual: Use `values(var.ips)`
+  b     = local.ports.*.key
+#>        ^^^^^^^^^^^^^^^^^ error map-splat: `local.ports` is an object, not a list
+#> manual: Use `keys(local.ports)`
+  c     = local.users[*].value
+#>        ^^^^^^^^^^^^^^^^^^^^ error map-splat: `local.users` is an object, not a list
+#> manual: Use `values(local.users)`
+}
+
+### `key` and `value` as ordinary names
+locals {
+  tag  = { key = "env", value = "prod" }
+  tags = { env = local.tag }
+  a    = one(local.tag[*].value)
+  b    = local.tags[*].value
+#>       ^^^^^^^^^^^^^^^^^^^ error map-splat: `local.tags` is an object, not a list
+#> unsafe: Use `values(local.tags)[*].value`
+#> update: Use `[for o in local.tags : o.value]`
+#> update: Use `{ for k, o in local.tags : k => o.value }` (keeps the keys)
+  c    = var.tags[*].value
+  d    = var.null_object[*].value
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.null_object` has no `value`
+  e    = one(terraform_data.single[*].value)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `terraform_data.single` has no `value`
+}

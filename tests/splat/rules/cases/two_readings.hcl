@@ -325,3 +325,28 @@ resource "terraform_data" "zone" {
 #>                 ^^^^^^^^^^^^^ error missing-splat: `each.value` is a list, so it has no `ip`
 #> guess: Use `each.value[0].ip` (only the first)
 }
+
+### A number is a key if the map's default has such keys
+variable "subnets" {
+  type    = map(list(string))
+  default = { 0 = ["a"], 1 = ["b"] }
+}
+locals {
+  a = join(",", [var.subnets[0], var.subnets[1]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat(var.subnets[0], var.subnets[1])`
+#> unsafe: Use `flatten([var.subnets[0], var.subnets[1]])`
+  b = [for i in [0, 1] : join(",", [var.subnets[i]])]
+#>                                 ^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.subnets[i]` (without the brackets)
+}
+
+### Parentheses don't tell where `flatten` is missing
+locals {
+  a = join(",", [for i in [0, 1] : (element(var.teams[*].users, i))])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for i in [0, 1] : (element(var.teams[*].users, i))])`
+  b = join(",", [for i in [0, 1] : "${element(var.teams[*].users, i)}"])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> manual: Use `flatten([for i in [0, 1] : "${element(var.teams[*].users, i)}"])`
+}

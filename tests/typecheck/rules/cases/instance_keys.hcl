@@ -228,6 +228,7 @@ resource "terraform_data" "this" {
   count = 2
   input = terraform_data.site[count.index].id
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
+#> manual: Use `values(terraform_data.site)[count.index].id` (sorted by key)
 }
 
 locals {
@@ -611,4 +612,13 @@ resource "terraform_data" "this" {
   provisioner "local-exec" { command = "echo ${terraform_data.this.id}" }
 #>                                             ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.this` uses `count`, so it needs an index
 #> manual: Use `self.id`
+}
+
+### A computed position gets no fixed key
+resource "terraform_data" "net" { for_each = { a = 1, b = 2 } }
+resource "terraform_data" "this" {
+  count = 2
+  input = terraform_data.net[count.index].id
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.net` uses `for_each`, so it needs a key
+#> manual: Use `values(terraform_data.net)[count.index].id` (sorted by key)
 }
