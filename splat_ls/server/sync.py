@@ -16,7 +16,7 @@ from typing import Final
 from lsprotocol import types
 
 from splat_ls.base.document import Document, normalized
-from splat_ls.base.span import Span, TextEdit, difference
+from splat_ls.base.span import Offset, Span, TextEdit, difference
 from splat_ls.server.file import File
 from splat_ls.server.notices import Notices
 from splat_ls.server.to_lsp import Mapper
@@ -82,8 +82,8 @@ class DocumentSync:
 
     def _replace_range(self, file: File, change: types.TextDocumentContentChangePartial) -> None:
         mapper = file.mapper
-        start = mapper.offset(change.range.start)
-        end = max(start, mapper.offset(change.range.end))
+        start = _offset(mapper, change.range.start)
+        end = max(start, _offset(mapper, change.range.end))
         edit = TextEdit(Span(start, end), change.text)
         if joined := _joined_letter(mapper.document, edit):
             edit = joined
@@ -103,11 +103,25 @@ class DocumentSync:
         self._on_edit(file, edit)
 
 
+def _offset(mapper: Mapper, position: types.Position) -> Offset:
+    """Like `Mapper.offset`, but the column just after a line's end is between its `\\r` and `\\n`.
+
+    In a file with mixed line endings, Neovim counts the `\\r` as the last column of its line.
+    For example, joining two lines there only deletes the `\\n`.
+    If another editor means the line's end instead, the server gets the same lines, or a lone `\\r` that stops edits.
+    """
+    offset = mapper.offset(position)
+    is_after_end = position.character == mapper.position(offset).character + 1
+    return offset + 1 if is_after_end and mapper.document.text.startswith("\r\n", offset) else offset
+
+
 def _joined_letter(document: Document, edit: TextEdit) -> TextEdit | None:
     """If `edit` inserts the rest of a letter, returns an edit that replaces the letter's first part with both parts.
 
     Neovim cuts a long paste into chunks of bytes. For example, one change ends with `e3 81`, and the next starts with
     `ae`. Together, those bytes are `の`.
+
+    The result's place is certain, so there's none if a lone `\\r` or an earlier invalid byte makes positions ambiguous.
     """
     at = edit.span.start
     if at != edit.span.end or not _SURROGATES.match(edit.text) or document.first_lone_return is not None:
@@ -130,15 +144,5 @@ def _fits(mapper: Mapper, range_: types.Range) -> bool:
     # Only the end may be after the last line, which is how some editors say "to the end of the text".
     if range_.start.line > document.line_at(len(document.text)):
         return False
-    return not _splits_character(mapper, range_.start) and not _splits_character(mapper, range_.end)
-
-
-def _splits_character(mapper: Mapper, position: types.Position) -> bool:
-    """Returns whether a position is inside a letter, or inside a `\\r\\n`."""
-    offset = mapper.offset(position)
-    found = mapper.position(offset)
-    if found > position:
-        return True  # `offset` was rounded up to the end of the letter.
-    # In LSP, a column after a line's end means that end. But in a file with mixed line endings, Neovim counts the `\r`
-    # as the line's last column. For example, joining two lines there only deletes the `\n`.
-    return position.character == found.character + 1 and mapper.document.text.startswith("\r\n", offset)
+    # A position inside a letter is rounded up to the letter's end.
+    return all(mapper.position(mapper.offset(position)) <= position for position in (range_.start, range_.end))

@@ -93,6 +93,12 @@ def test_a_range_may_reach_beyond_its_line_or_the_text(editor, file):
     assert editor.messages == []
 
 
+def test_neovim_counts_a_carriage_return_if_line_endings_are_mixed(file):
+    file.change([change((0, 5), (1, 0), "\n# Copied\r\n")])
+    file.text = TEXT.replace("\r\n", "\r\n# Copied\r\n")
+    assert is_fixed(file)
+
+
 def test_an_exception_during_a_change_stops_edits(file, monkeypatch, caplog):
     with monkeypatch.context() as planted:
         planted.setattr(Tree, "edited", lambda *_: 1 / 0)
