@@ -232,7 +232,6 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
 
   await line("open =").click();
   await page.keyboard.press("Control+Z");
-  await page.getByRole("button", { name: "Undo in 3 Files" }).click();
   await allAreEdited();
   await saveAndCompare(".*");
   step("one Undo reverts all files");
