@@ -53,7 +53,7 @@ def violations(
     Failures inside a child module are left to `call_violations`.
     """
     if attribute.placed.attribute.has_invalid_splat:
-        return list(pattern_violations(attribute, rules, is_selected=lambda rule: rule.code not in off))
+        return list(pattern_violations(attribute, rules, should_run=lambda rule: rule.code not in off))
     return [with_fix_locations(reported) for reported in violations_in_module(attribute, rules, off)]
 
 
@@ -85,13 +85,13 @@ def violations_in_module(
     attribute: AttributeContext, rules: Sequence[Rule], off: Collection[str]
 ) -> list[ReportedViolation]:
     """Returns the violations of an attribute in two worlds: for any caller, and in the plan (defaults and tfvars)."""
-    by_pattern = list(pattern_violations(attribute, rules, is_selected=lambda rule: rule.code not in off))
+    by_pattern = list(pattern_violations(attribute, rules, should_run=lambda rule: rule.code not in off))
     sites = [*unexpected_failures(attribute), *plan_failures(attribute)]
     if not sites:
         return by_pattern
     # Also run the disabled rules, to learn which failures they explain. Otherwise, turning off `map-splat` would only
     # make another rule report the same failure.
-    silenced = pattern_violations(attribute, rules, is_selected=lambda rule: rule.code in off)
+    silenced = pattern_violations(attribute, rules, should_run=lambda rule: rule.code in off)
     explained = {failure.operation for reported in (*by_pattern, *silenced) for failure in reported.violation.explains}
     unexplained = [site for site in sites if site.failure.operation not in explained]
 
@@ -114,16 +114,16 @@ def _star(reported: ReportedViolation) -> Step | None:
 
 
 def pattern_violations(
-    attribute: AttributeContext, rules: Sequence[Rule], is_selected: Callable[[Rule], bool] = lambda _: True
+    attribute: AttributeContext, rules: Sequence[Rule], should_run: Callable[[Rule], bool] = lambda _: True
 ) -> Iterator[ReportedViolation]:
-    """Yields the violations of `check_shapes` and `check`. For each splat, the first selected rule wins."""
+    """Yields the violations of `check_shapes` and `check`. For each splat, the first rule that runs wins."""
     if attribute.placed.attribute.recovered is None:
         return
     if attribute.placed.attribute.has_invalid_splat:
         rules = [rule for rule in rules if isinstance(rule, StaticRule)]
     reported_stars: set[Step] = set()
     for rule in rules:
-        if not isinstance(rule, ExpressionRule) or not is_selected(rule):
+        if not isinstance(rule, ExpressionRule) or not should_run(rule):
             continue
         for violation in _own_violations(rule, attribute, rules):
             if isinstance(violation.subject, Splat):

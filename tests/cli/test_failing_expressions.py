@@ -4,6 +4,9 @@ import pytest
 
 MODULE = """
 variable "hosts" { type = list(object({ id = string, nics = list(object({ ip = string })) })) }
+variable "on" { default = false }
+variable "users" { default = { ann = { id = 1 } } }
+terraform {}
 resource "terraform_data" "keyed" { for_each = toset(["a"]) }
 """
 
@@ -20,6 +23,7 @@ def module(splat_ls):
         ("for", "var.hosts.*.nics[0].ip", "[for o in var.hosts : o.nics][0].ip", "has no `ip`"),
         ("legacy", "var.hosts[*].mail", "var.hosts.*.mail", "no `mail`"),
         ("splat", "upper(var.hosts.*.id)", "upper(var.hosts[*].id)", "`upper` takes a string"),
+        ("splat", "var.users.*.id", "var.users[*].id", "with a value from a default"),
     ],
 )
 def test_convert_names_the_cause_and_still_converts(splat_ls, form, old, new, cause):
@@ -30,7 +34,16 @@ def test_convert_names_the_cause_and_still_converts(splat_ls, form, old, new, ca
     assert cause in warning
 
 
-@pytest.mark.parametrize("code", ["var.hosts.*.nics", "try(var.hosts[*].mail, [])", "terraform_data.keyed[*].id"])
+@pytest.mark.parametrize(
+    "code",
+    [
+        "var.hosts.*.nics",
+        "try(var.hosts[*].mail, [])",
+        "terraform_data.keyed[*].id",
+        "disk.value[*].id",
+        "var.on && [1].*[4] == 1",
+    ],
+)
 def test_convert_does_not_say_that_a_working_result_fails(splat_ls, code):
     ran = splat_ls(f"convert --to for '{code}'")
     assert ran.status == 0
@@ -42,3 +55,7 @@ def test_explain_gives_no_type_or_value(splat_ls, code):
     labels = {line.partition(":")[0] for line in splat_ls(f"explain '{code}'").out.splitlines()}
     assert labels & {"Error", "Warning"}
     assert not labels & {"Type", "Value"}
+
+
+def test_explain_keeps_the_value_if_a_condition_prevents_the_failure(splat_ls):
+    assert "Default:  false" in splat_ls("explain 'var.on && [1].*[4] == 1'").out

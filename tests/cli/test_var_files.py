@@ -162,6 +162,8 @@ def test_explain_warns_of_invalid_settings(splat_ls):
 def test_a_stray_tfvars_file_does_not_lead_out_of_the_repository(splat_ls, monkeypatch):
     splat_ls.write({"outside.tf": 'variable "a" {}\nlocals { b = var.a.*.id }\n'})
     splat_ls.write({"inner/.git/HEAD": "", "inner/app/main.tf": "", "inner/stray.tfvars": "a = []\n"})
+    assert splat_ls("check inner").status == 0
+    splat_ls.write({".git/HEAD": ""})
     assert "outside.tf" in splat_ls("check inner").out, "from the module's folder, `inner` may be a submodule"
     monkeypatch.chdir("inner")
     ran = splat_ls("check")

@@ -699,6 +699,14 @@ locals {
 #> manual: Use `values(local.users)`
 }
 
+### A typo for an object's `Value`
+locals {
+  tag = { Key = "env", Value = "prod" }
+  a   = one(local.tag[*].value)
+#>          ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.tag` has no `value`
+#> unsafe: Use `local.tag[*].Value`
+}
+
 ### `key` and `value` as ordinary names
 locals {
   tag  = { key = "env", value = "prod" }
