@@ -224,16 +224,19 @@ def _with_cause(site: FailureSite, reported: ReportedViolation, rules: Sequence[
 def _cause_fixes(site: FailureSite, at_the_use: Iterable[Candidate]) -> Iterator[Candidate]:
     """Yields the fixes for a failure's causes, then the rule's candidates (`at_the_use`) if they still make sense."""
     cause, *other_causes = possible_causes(site)
-    if cause.kind is CauseKind.DUMMY_ELEMENT:
-        # A `dynamic` block has `for_each = var.on ? [1] : []`, but reads the dummy 1 as an object: `disk.value.size`.
-        # Offer no fix for the `for_each`, because only the author knows which object should replace the 1.
+    if cause.kind in (CauseKind.DUMMY_ELEMENT, CauseKind.INVERTED_MAP):
+        # Offer no fix for these causes, because only the author knows what's missing.
+        # For `for_each = var.on ? [1] : []` and `disk.value.size`, that's the object that should replace the 1.
+        # For `host => name`, it's the attribute of `host` that should be the key.
         yield from at_the_use
         return
     if cause.kind is CauseKind.BRACKETS and isinstance(cause.context.node, Tuple):
         yield from (CauseFix(cause.context, fix) for fix in bracket_fixes(cause.context, cause.context.node))
     elif cause.kind is CauseKind.EMPTY_FALLBACK:
         yield CauseFix(cause.context, replace_node(cause.context, cause.repair))
-    elif cause.kind is not CauseKind.NESTED_LISTS or not is_nested_by_other_mistake(cause.context):
+    elif cause.kind is CauseKind.NESTED_LISTS and is_nested_by_other_mistake(cause.context):
+        return  # `flatten` would only hide that mistake.
+    else:
         yield CauseFix(cause.context, as_unsafe(replace_node(cause.context, cause.repair)))
     # Also offer a fix for each of the less likely causes. Without `as_unsafe`, these fixes are only applied by hand.
     for other in other_causes:

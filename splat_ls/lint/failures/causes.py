@@ -35,6 +35,7 @@ from splat_ls.lint.failures.unexpected_failures import is_repaired_by, would_par
 from splat_ls.lint.heuristics.nesting import is_nested_by_wrong_index, list_items, picks_from_nested_lists
 from splat_ls.lint.heuristics.single_objects import is_one_object
 from splat_ls.lint.heuristics.switches import has_at_most_one
+from splat_ls.lint.heuristics.typos import words_of
 from splat_ls.lint.messages.phrases import as_code
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import binding_iteration, upstream
@@ -55,6 +56,7 @@ class CauseKind(Enum):
     OPTIONAL_INSTANCE = "a forgotten `one`"
     EMPTY_FALLBACK = "`on ? x : []`, where only the `[]` says that the result is a list"
     SWAPPED_VARIABLES = "`for value, key in …`"
+    INVERTED_MAP = "`{ for name, host in … : host => name }`, where `host` isn't a string"
     ONE_OBJECT = "a `dynamic` block over the attributes of one object"
     DUMMY_ELEMENT = "a `dynamic` block over `[1]`, whose content uses the 1 as an object"
 
@@ -126,14 +128,22 @@ def _swapped_variables(source: NodeContext) -> Cause | None:
         # mistake is `k.name`.
         return None
     whole = source.outer.parent
-    if not any(_takes_key_for_element(site, loop, loop.key_name) for site in failure_sites(source.attribute)):
+    sites = [site for site in failure_sites(source.attribute) if _takes_key_for_element(site, loop, loop.key_name)]
+    if not sites:
         return None
     if any(isinstance(use.consumer, Traversal) for use in variable_uses(whole, loop.value_name)):
         # The order is intended if the loop applies a step to its second variable, which only works for an element.
         # For example, swapping the variables of `[for name, host in x : [name.ip, host.port]]` would break `host.port`.
         return None
+    swapped = _with_swapped_names(loop, source.source_text)
+    # If only the new key fails, the loop is meant to invert the map, unless the second variable is named like a key.
+    # A name that the source has too, like the `key` of `for user, key in var.ssh_keys`, is that of an element.
+    name = loop.value_name
+    is_like_key = name in ("k", "key", "name", *COUNTERS) and f"{name}s" not in words_of(source.text)
+    if not is_like_key and not any(site.step for site in sites):
+        return Cause(CauseKind.INVERTED_MAP, whole, swapped)
     message = f"The key comes first, so {as_code(loop.key_name)} isn't the element"
-    return Cause(CauseKind.SWAPPED_VARIABLES, whole, _with_swapped_names(loop, source.source_text), message=message)
+    return Cause(CauseKind.SWAPPED_VARIABLES, whole, swapped, message=message)
 
 
 def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name: str) -> bool:
@@ -148,10 +158,6 @@ def _takes_key_for_element(site: FailureSite, loop: For | TemplateFor, key_name:
     if site.is_at_first_step:
         traversal, _ = site.position
         return mentions(traversal.source, key_name)
-    if loop.value_name not in ("k", "key", "name", *COUNTERS):
-        # Unless the second variable is named like a key, the loop is meant to invert the map.
-        # For example, `{ for name, host in x : host => name }` lacks the `.ip` of `host.ip`.
-        return False
     return isinstance(loop, For) and site.failure.operand is loop.key and mentions(loop.body, key_name)
 
 

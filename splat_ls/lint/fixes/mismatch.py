@@ -38,6 +38,7 @@ from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.strings import string_fixes
 from splat_ls.lint.heuristics.nesting import (
+    holds_list,
     is_nested_by_other_mistake,
     is_nested_by_wrong_index,
     list_items,
@@ -184,7 +185,7 @@ def _terms(context: NodeContext) -> Iterator[NodeContext]:
 def _other_list(context: NodeContext) -> Fix | None:
     """Returns the fix for a list or set where another type of list is expected, such as a flat list."""
     value = context.value()
-    if any(element.is_sequence for element in (value.each, *value.members)):
+    if holds_list(value):
         if is_nested_by_other_mistake(context):
             return None
         fix = replace_node(context, f"flatten({context.text})")
@@ -360,7 +361,11 @@ def _is_list_of_records(context: NodeContext) -> bool:
     Merging such elements would only keep the last one.
     """
     value = context.value()
-    return value.length != 1 and bool(value.each.type.attributes)
+    if value.each.type.attributes:
+        return value.length != 1
+    # The type may not tell, as for a `list(map(string))`. Then compare the keys of the written elements.
+    keys = [set(member.names or ()) for member in context.in_plan.value().members]
+    return len(keys) > 1 and all(names and names <= keys[-1] for names in keys)
 
 
 def _lacks_arguments(call: Call) -> bool:

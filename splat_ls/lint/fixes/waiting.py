@@ -1,4 +1,4 @@
-"""Tells what it changes if an edit makes a reference longer.
+"""Tells whether it matters if an edit makes a reference longer.
 
 The engines order an apply by references, and a reference ends at its first star or computed index:
 
@@ -55,11 +55,9 @@ def must_keep_star(splat: Splat) -> bool:
     address_end = address_length(splat.context, site.traversal)
     if not address_end or site.outer or not _is_literal_index(site.rest[0]):
         return False  # No reference to a block gets longer.
-    narrowing = _possible_narrowing(splat.context, site.traversal)
-    if narrowing and site.marker == address_end:
+    if site.marker == address_end and _possible_narrowing(splat.context, site.traversal):
         return True
-    is_resource = narrowing is not Narrowing.OUTPUT
-    return is_resource and _may_lack_attribute(splat)
+    return not _is_of_module(site.traversal) and _may_violate_schema(splat)
 
 
 def waits_for_less(context: NodeContext, old: Node, new: Node) -> Narrowing | None:
@@ -79,9 +77,13 @@ def _references(context: NodeContext, node: Node) -> Iterator[Traversal]:
     return (found for found in walk(node) if isinstance(found, Traversal) and address_length(context, found))
 
 
+def _is_of_module(reference: Traversal) -> bool:
+    return isinstance(reference.source, Variable) and reference.source.name == "module"
+
+
 def _possible_narrowing(context: NodeContext, reference: Traversal) -> Narrowing | None:
-    """Returns which parts the referenced block has. None for a resource with one instance at most."""
-    if isinstance(reference.source, Variable) and reference.source.name == "module":
+    """Returns how a reference to this block can wait for less. None for a resource with one instance at most."""
+    if _is_of_module(reference):
         return Narrowing.OUTPUT
     block = context.module.declaration(leading_address(reference))
     return None if block and is_switch(context.module, block) else Narrowing.INSTANCE
@@ -100,14 +102,15 @@ def _narrowing(context: NodeContext, reference: Traversal) -> Narrowing | None:
     return None
 
 
-def _may_lack_attribute(splat: Splat) -> bool:
+def _may_violate_schema(splat: Splat) -> bool:
     """Returns whether a splat like `x.*.a[0].b` reads a name that the elements of `x` aren't known to have."""
     value = splat.source_value.each
     for step in (*splat.site.each_steps, *splat.site.rest[1:]):
-        name = step_name(step)
-        if name is None and not _is_literal_index(step):
+        if not isinstance(step, AttributeStep) and not _is_literal_index(step):
             break  # The reference ends here.
-        if name and value.type.kind is Kind.OBJECT and name not in attribute_names(value):
+        # Require a dot, because the engines refuse `web[0]["id"]`.
+        is_known = isinstance(step, AttributeStep) and step.name in attribute_names(value)
+        if value.type.kind is Kind.OBJECT and not is_known:
             return True
         value = apply_steps(value, [step], splat.context.scope)
     return bool(value.error)

@@ -39,7 +39,7 @@ def list_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield replace_node(context, "[*]", site.step)
         return
     if is_nested_by_other_mistake(context):
-        return  # The mistake is in the loop's source: `[for nic in x[*].nics[i][*] : nic.ip]`.
+        return  # The mistake is elsewhere, as in the source of `[for nic in x[*].nics[i][*] : nic.ip]`.
     steps = equivalent_steps(node, context.source_text, at)
     every = f"{code}[*]{steps}"
     if site.splat and site.splat.site.marker in [splat.site.each_end for splat in splats(context)]:

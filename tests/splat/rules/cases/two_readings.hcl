@@ -289,7 +289,30 @@ locals {
 resource "aws_lb" "first" { subnets = [local.ids[0]] }
 #>                                    ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 
-### Nor does `flatten` turn that element into all elements
+### The brackets may be in a conditional, or in a module
+module "net" { source = "./net" }
+locals {
+  ids = var.on ? [terraform_data.three[*].id] : []
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `terraform_data.three[*].id` (without the brackets)
+  a   = join(",", [local.ids[0]])
+#>                ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  b   = join(",", [module.net.ids[0]])
+#>                ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+}
+#- net/main.tf
+resource "terraform_data" "a" { count = 2 }
+output "ids" { value = [terraform_data.a[*].id] }
+
+### A list that happens to have one inner list keeps its advice
+locals {
+  teams = { ops = ["ann", "bo"] }
+  a     = join(",", [for users in values(local.teams) : [for user in users : upper(user)]])
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten([for users in values(local.teams) : [for user in users : upper(user)]])`
+}
+
+### `flatten` doesn't turn a picked element into all elements
 locals {
   ids = [terraform_data.three[*].id]
   a   = join(",", [for i in [0] : local.ids[i]])

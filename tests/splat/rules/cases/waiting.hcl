@@ -20,7 +20,6 @@ locals {
   d = module.net.*[0]["id"]
 #>    ^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(module.net[*])[0]["id"]`
-#> manual: Use `module.net[0]["id"]`
   e = module.net[*].id[0]
 #>    ^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `id`, not to the list
 #> unsafe: Use `(module.net[*].id)[0]`
@@ -175,4 +174,15 @@ locals {
 #> safe: Use `(aws_instance.web[0].root_block_device[*].gone)[0]`
 #> manual: Use `aws_instance.web[0].root_block_device[0].gone`
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint unknown-attribute: `gone` isn't among the known attributes
+}
+
+### No safe fix writes a reference that the engines refuse
+locals {
+  a = terraform_data.one.*[0]["id"]
+#>    ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(terraform_data.one[*])[0]["id"]`
+  b = false ? terraform_data.maybe.*.gone[0] : ""
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(terraform_data.maybe[*].gone)[0]`
+#> manual: Use `terraform_data.maybe[0].gone`
 }

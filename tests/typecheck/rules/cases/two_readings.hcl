@@ -211,6 +211,26 @@ locals { a = length(terraform_data.lists.input.ips) > 0 }
 locals { a = { for name, site in var.sites : site => name } }
 #>                                           ^^^^ warning type-mismatch: A key must be a string, not an object
 
+### An element can be called `key`
+variable "ssh_keys" { type = map(object({ id = string })) }
+locals { a = { for user, key in var.ssh_keys : key => user } }
+#>                                             ^^^ warning type-mismatch: A key must be a string, not an object
+
+### The readers of an inverted map share its finding
+resource "terraform_data" "this" {
+  for_each = { for site, label in var.sites : label => site }
+#>                                            ^^^^^ error type-mismatch: A key must be a string, not an object
+  input    = each.value.name
+}
+
+### A default shows that maps are records
+variable "settings" {
+  type    = list(map(string))
+  default = [{ name = "a", value = "1" }, { name = "b", value = "2", secret = true }]
+}
+locals { a = merge(var.settings) }
+#>                 ^^^^^^^^^^^^ error type-mismatch: `merge` takes maps, not a list
+
 ### Merging records would only keep the last one
 variable "settings" { default = [{ name = "a", value = "1" }, { name = "b", value = "2" }] }
 variable "pairs" { type = list(object({ name = string, value = string })) }
@@ -265,7 +285,7 @@ resource "terraform_data" "legacy" {
 }
 resource "terraform_data" "wrapping" {
   count            = 3
-  input            = element(terraform_data.three[*].id, count.index + 1)
+  input            = element(concat(terraform_data.three[*].id, [""]), count.index + 1)
   triggers_replace = upper(terraform_data.three.id)
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
 #> manual: Use `terraform_data.three[count.index].id`
