@@ -83,3 +83,8 @@ locals { a = var.v[*].id[0] }
 #>           ^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `id`, not to the list
 #> manual: Use `var.v[0].id`
 #> manual: Use `(var.v[*].id)[0]`
+
+### `try` doesn't turn a nested legacy splat into a warning
+locals { a = try(var.hosts[*].nics.*.ip[0], []) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> manual: Use `[for o in var.hosts : [for p in o.nics : p.ip][0]]`
