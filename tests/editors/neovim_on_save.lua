@@ -84,6 +84,15 @@ end)
 passes("the server catches up", function() return vim.tbl_isempty(client.requests) end)
 passes_on_disk("its late answer changes nothing", "main.tf", LEGACY)
 
+-- Drop the cancellation, as if it had reached the server too late.
+local notify = client.rpc.notify
+client.rpc.notify = function(method, ...) return method == "$/cancelRequest" or notify(method, ...) end
+vim.uv.kill(server, "sigstop")
+save("LspSplatLsFixWorkspace", 0)
+vim.uv.kill(server, "sigcont")
+passes("the server finishes a canceled workspace command", function() return vim.tbl_isempty(client.requests) end)
+passes_on_disk("its late edit is refused", "main.tf", LEGACY)
+
 vim.fn.writefile({ LEGACY }, "detached.tf")
 vim.cmd("noautocmd edit detached.tf")
 vim.fn.append(0, "# Unsaved")

@@ -1,6 +1,7 @@
 -- `:LspSplatLsFixWorkspace`
 --
--- Neovim applies the server's edits without checking which text they were made for, so this file does.
+-- Neovim applies the server's edits without checking which text they were made for.
+-- So the command blocks typing, and edits are refused if a buffer may differ from the server's text.
 
 local TIMEOUT_MS = 10 * 60 * 1000
 
@@ -19,17 +20,38 @@ function M.run(client)
   end
 end
 
--- Handles `workspace/applyEdit`, but refuses to edit unsaved text that this server hasn't seen.
--- For example, a file in a nested repository has a server of its own, so this server has read that file from disk.
+-- Returns whether the server is still running a command that the user has canceled.
+local function is_canceled(client)
+  return vim.iter(pairs(client.requests)):any(function(_, request)
+    return request.method == "workspace/executeCommand" and request.type == "cancel"
+  end)
+end
+
+-- Returns whether the server has read a buffer's file from disk, although the buffer has another text.
+-- For example, a buffer in a nested repository is attached to another server.
+local function has_unseen_text(buffer, client)
+  if not vim.api.nvim_buf_is_loaded(buffer) or client.attached_buffers[buffer] then
+    return false
+  end
+  local lines = vim.tbl_map(function(line) return (line:gsub("\r$", "")) end, vim.fn.getbufline(buffer, 1, "$"))
+  return not vim.deep_equal(lines, vim.fn.readfile(vim.api.nvim_buf_get_name(buffer)))
+end
+
+-- Handles `workspace/applyEdit`.
 function M.apply_edit(err, params, context)
+  local client = vim.lsp.get_client_by_id(context.client_id)
+  -- Refuse a late edit, because the user may have typed since the command was canceled.
+  if is_canceled(client) then
+    return { applied = false, failureReason = "The command was canceled." }
+  end
   local uris = vim.tbl_keys(params.edit.changes or {})
   for _, change in ipairs(params.edit.documentChanges or {}) do
     table.insert(uris, change.textDocument.uri)
   end
   for _, uri in ipairs(uris) do
     local buffer = vim.uri_to_bufnr(uri)
-    if vim.bo[buffer].modified and not vim.lsp.buf_is_attached(buffer, context.client_id) then
-      return { applied = false, failureReason = ("Save %s first."):format(vim.fn.bufname(buffer)) }
+    if has_unseen_text(buffer, client) then
+      return { applied = false, failureReason = ("Save or reload %s first."):format(vim.fn.bufname(buffer)) }
     end
   end
   return vim.lsp.handlers["workspace/applyEdit"](err, params, context)
