@@ -121,7 +121,7 @@ def _joined_letter(document: Document, edit: TextEdit) -> TextEdit | None:
     Neovim cuts a long paste into chunks of bytes. For example, one change ends with `e3 81`, and the next starts with
     `ae`. Together, those bytes are `の`.
 
-    The result's place is certain, so there's none if a lone `\\r` or an earlier invalid byte makes positions ambiguous.
+    Returns None if a lone `\\r` or an earlier invalid byte makes positions ambiguous.
     """
     at = edit.span.start
     if at != edit.span.end or not _SURROGATES.match(edit.text) or document.first_lone_return is not None:

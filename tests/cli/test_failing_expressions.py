@@ -23,6 +23,7 @@ def module(splat_ls):
         ("for", "var.hosts.*.nics[0].ip", "[for o in var.hosts : o.nics][0].ip", "has no `ip`"),
         ("legacy", "var.hosts[*].mail", "var.hosts.*.mail", "no `mail`"),
         ("splat", "upper(var.hosts.*.id)", "upper(var.hosts[*].id)", "`upper` takes a string"),
+        ("splat", "upper(disk.value.*.id)", "upper(disk.value[*].id)", "fails: `upper` takes a string"),
         ("splat", "var.users.*.id", "var.users[*].id", "with a value from a default"),
     ],
 )

@@ -137,7 +137,7 @@ def _swapped_variables(source: NodeContext) -> Cause | None:
         return None
     swapped = _with_swapped_names(loop, source.source_text)
     # If only the new key fails, the loop is meant to invert the map, unless the second variable is named like a key.
-    # A name that the source has too, like the `key` of `for user, key in var.ssh_keys`, is that of an element.
+    # If the source is named after that variable, it's an element anyway: `for user, key in var.ssh_keys`.
     name = loop.value_name
     is_like_key = name in ("k", "key", "name", *COUNTERS) and f"{name}s" not in words_of(source.text)
     if not is_like_key and not any(site.step for site in sites):

@@ -331,6 +331,14 @@ locals {
 #> unsafe: Use `flatten([terraform_data.three[*].id])` (without the brackets)
 }
 
+### So does a row of a written table
+locals {
+  rows = [["a", "b"], ["c"]]
+  a    = join(",", [local.rows[0]])
+#>                 ^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `local.rows[0]` (without the brackets)
+}
+
 ### The first iteration doesn't decide on an index
 locals {
   by_zone = { a = [{ ip = "1" }], b = [{ ip = "2" }, { ip = "3" }] }
