@@ -221,8 +221,12 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   const allAreEdited = () => page.locator(".tab.dirty").nth(names.length - 1).waitFor();
   for (const name of names) {
     write(`${name}.tf`, code(name, ".*"));
+    await inExplorer(`${name}.tf`).waitFor(); // A late row would move the others during the double click.
   }
   await inExplorer("open.tf").dblclick();
+  // Wait for colors, because a file opens as plain text, and the palette doesn't list the command for plain text.
+  // The underline doesn't show that the file has its language, because closed files have findings too.
+  await colored(line("open ="), "locals").waitFor();
   await squiggle(page, "info").waitFor();
   await run("Fix All in Workspace");
   await allAreEdited();
