@@ -1,5 +1,7 @@
 -- `:LspSplatLsFixAll`
 
+local send_text = require("splat_ls.send_text")
+
 local TIMEOUT_MS = 5000
 
 -- Warn instead of raising an error, because an error in `BufWritePre` would cancel the write.
@@ -15,6 +17,7 @@ return function()
   if not client or not vim.bo.modifiable then
     return
   end
+  send_text(client, vim.api.nvim_get_current_buf())
   local file = vim.fn.expand("%:t")
   local params = vim.lsp.util.make_range_params(0, client.offset_encoding)
   params.context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} }

@@ -3,15 +3,31 @@
 -- Neovim applies the server's edits without checking which text they were made for.
 -- So the command blocks typing, and edits are refused if a buffer may differ from the server's text.
 
+local send_text = require("splat_ls.send_text")
+
 local TIMEOUT_MS = 10 * 60 * 1000
 
 local M = {}
+
+-- Brings the server up to date with all buffers.
+local function send_buffers(client)
+  for _, buffer in ipairs(vim.api.nvim_list_bufs()) do
+    if client.attached_buffers[buffer] then
+      send_text(client, buffer)
+    else
+      -- Close any other buffer, because the server may still have unsaved text under that buffer's name.
+      -- For example, after `:file new.tf`, Neovim only closes the old name at the next save.
+      client:notify("textDocument/didClose", { textDocument = { uri = vim.uri_from_bufnr(buffer) } })
+    end
+  end
+end
 
 -- Applies the safe fixes of all files, and only returns once the buffers have changed.
 -- Otherwise, a key that's typed in the meantime would move the code, and an edit would land in the wrong place.
 function M.run(client)
   vim.api.nvim_echo({ { "Fixing all files. Press Ctrl-C to cancel." } }, false, {})
   vim.cmd.redraw()
+  send_buffers(client)
   local params = { command = "splat-ls.fixAllInWorkspace" }
   local response, failure = client:request_sync("workspace/executeCommand", params, TIMEOUT_MS)
   if not response or response.err then
