@@ -93,7 +93,9 @@ class DocumentSync:
         self._apply(file, edit)
 
     def _replace_text(self, file: File, text: str) -> None:
-        self._apply(file, difference(file.tree.text, text))
+        # Skip an unchanged text, so that its findings stay cached. The Neovim plugin sends one before each save.
+        if text != file.tree.text:
+            self._apply(file, difference(file.tree.text, text))
         self._out_of_step.discard(file.path)
         if not file.tree.document.has_ambiguous_positions:
             self._notices.forget_no_edits(file.path)
