@@ -304,6 +304,22 @@ locals {
 resource "terraform_data" "a" { count = 2 }
 output "ids" { value = [terraform_data.a[*].id] }
 
+### The splat of a module with one instance isn't a pair of brackets
+module "host" {
+  source = "./host"
+  count  = 1
+}
+locals {
+  a = join(",", [module.host[*].ips[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `module.host[*].ips[0]` (without the brackets)
+  b = join(",", [one(module.host[*].ips)])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `one(module.host[*].ips)` (without the brackets)
+}
+#- host/main.tf
+output "ips" { value = ["10.0.0.1", "10.0.0.2"] }
+
 ### A list that happens to have one inner list keeps its advice
 locals {
   teams = { ops = ["ann", "bo"] }
