@@ -93,7 +93,8 @@ class DocumentSync:
         self._apply(file, edit)
 
     def _replace_text(self, file: File, text: str) -> None:
-        # Skip an unchanged text, so that its findings stay cached. The Neovim plugin sends one before each save.
+        # Skip an unchanged text, so that its findings stay cached.
+        # For example, the Neovim plugin sends the whole text before each fix-all.
         if text != file.tree.text:
             self._apply(file, difference(file.tree.text, text))
         self._out_of_step.discard(file.path)

@@ -21,8 +21,6 @@ return function()
   local file = vim.fn.expand("%:t")
   local params = vim.lsp.util.make_range_params(0, client.offset_encoding)
   params.context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} }
-  -- Pass no buffer, so that Neovim first sends the pending changes of all buffers.
-  -- A fix can depend on another file. For example, `x.*.id[0]` only becomes `x[0].id` if `x` is declared as a list.
   local response, failure = client:request_sync("textDocument/codeAction", params, TIMEOUT_MS)
   if not response then
     return warn(file, failure == "timeout" and "the server took too long" or "the request was canceled")

@@ -15,7 +15,7 @@ local function send_buffers(client)
     if client.attached_buffers[buffer] then
       send_text(client, buffer)
     else
-      -- Close any other buffer, because the server may still have unsaved text under that buffer's name.
+      -- Report an unattached buffer as closed, because the server may still have unsaved text under that name.
       -- For example, after `:file new.tf`, Neovim only closes the old name at the next save.
       client:notify("textDocument/didClose", { textDocument = { uri = vim.uri_from_bufnr(buffer) } })
     end

@@ -6,7 +6,9 @@ local LINE_ENDINGS = { unix = "\n", dos = "\r\n", mac = "\r" }
 -- For example, if you type while the server is stopped, Neovim 0.11 never reports that buffer's changes again.
 return function(client, buffer)
   -- Send the pending changes first, or the server would apply them to a text that already has them.
-  -- Neovim does that before any other kind of notification. Servers ignore an unknown one that starts with `$/`.
+  -- The changes of other buffers are needed too, because a fix can depend on a declaration in another file.
+  -- Neovim sends all pending changes before any notification except `didChange`.
+  -- `$/flush` is a made-up notification, which the server ignores.
   client:notify("$/flush", vim.empty_dict())
 
   local lines = vim.api.nvim_buf_get_lines(buffer, 0, -1, true)
