@@ -10,6 +10,8 @@ A text can hold parts of letters, as surrogates. U+DC80 to U+DCFF each stand for
 from __future__ import annotations
 
 import re
+import time
+from collections import defaultdict, deque
 from collections.abc import Callable, Sequence
 from typing import Final
 
@@ -26,6 +28,9 @@ from splat_ls.workspace.workspace import Workspace
 _SURROGATES: Final = re.compile("[\ud800-\udfff]+")
 _INVALID_BYTES: Final = re.compile("[\udc80-\udcff]+")
 
+_LATE_SAVE_SECONDS: Final = 1.0
+"""How long after a change a save may still carry the text from before that change."""
+
 
 class DocumentSync:
     """Keeps the open files of a workspace in step. `on_edit` is called after each change of a text."""
@@ -36,6 +41,7 @@ class DocumentSync:
         self._on_edit = on_edit
         self._out_of_step: set[str] = set()  # Paths.
         self._unknown_versions: set[str] = set()  # Paths.
+        self._replaced: defaultdict[str, _ReplacedTexts] = defaultdict(_ReplacedTexts)  # By path.
 
     def is_in_step(self, path: str) -> bool:
         return path not in self._out_of_step
@@ -56,11 +62,13 @@ class DocumentSync:
         """Records that a file has just been opened or closed, so that its earlier changes no longer matter."""
         self._out_of_step.discard(path)
         self._unknown_versions.discard(path)
+        self._replaced.pop(path, None)
         self._notices.forget_no_edits(path)
 
     def change(self, file: File, version: int, changes: Sequence[types.TextDocumentContentChangeEvent]) -> None:
         file.version = version
         self._unknown_versions.discard(file.path)
+        self._replaced[file.path].add(file.tree.text)
         try:
             for change in changes:
                 if isinstance(change, types.TextDocumentContentChangePartial):
@@ -75,9 +83,12 @@ class DocumentSync:
         """Brings a file back in step with the `text` that the editor has saved."""
         if not self.is_in_step(file.path) or file.tree.document.has_ambiguous_positions:
             self._replace_text(file, text)
-        elif normalized(text) != normalized(file.tree.text):
+        elif normalized(text) == normalized(file.tree.text):
+            # Saves arrive in order, so no later save can carry an older text.
+            self._replaced.pop(file.path, None)
+        elif not self._replaced[file.path].take(text):
             # Trust neither text until the next save, because either can be out of date.
-            # The editor may have failed to report a change, or the user may have typed while the file was written.
+            # The editor may have failed to report a change, or the user may have typed during a slow write.
             self.lose_change(file.path)
 
     def _replace_range(self, file: File, change: types.TextDocumentContentChangePartial) -> None:
@@ -98,12 +109,45 @@ class DocumentSync:
         if text != file.tree.text:
             self._apply(file, difference(file.tree.text, text))
         self._out_of_step.discard(file.path)
+        # Forget the earlier texts, because a whole text may make up for changes that the editor didn't report.
+        self._replaced.pop(file.path, None)
         if not file.tree.document.has_ambiguous_positions:
             self._notices.forget_no_edits(file.path)
 
     def _apply(self, file: File, edit: TextEdit) -> None:
         self._workspace.change(file.path, edit)
         self._on_edit(file, edit)
+
+
+class _ReplacedTexts:
+    """The texts of a file that changes have just replaced.
+
+    A save with such a text is merely late, and no sign of a lost change.
+    For example, Helix writes in the background, so its save can arrive after the next key.
+
+    An undo that the editor didn't report looks the same. So a text only excuses one save, and only for a moment.
+    """
+
+    def __init__(self) -> None:
+        self._entries: deque[tuple[float, int]] = deque()  # `(time of the change, hash of the text)`, oldest first.
+
+    def add(self, text: str) -> None:
+        self._drop_expired()
+        self._entries.append((time.monotonic(), hash(text)))
+
+    def take(self, text: str) -> bool:
+        """Returns whether `text` was just replaced. Forgets `text` and all older texts."""
+        self._drop_expired()
+        while self._entries:
+            _, replaced = self._entries.popleft()
+            if replaced == hash(text):
+                return True
+        return False
+
+    def _drop_expired(self) -> None:
+        earliest = time.monotonic() - _LATE_SAVE_SECONDS
+        while self._entries and self._entries[0][0] < earliest:
+            self._entries.popleft()
 
 
 def _offset(mapper: Mapper, position: types.Position) -> Offset:

@@ -1,6 +1,7 @@
 """An edit lands in the right place, or isn't made."""
 
 import json
+import time
 
 import pytest
 
@@ -142,6 +143,47 @@ def test_an_edit_after_a_lost_change_has_no_outdated_version(tmp_path):
 
 def test_a_save_with_an_unexpected_text_stops_edits_until_the_next_save(file):
     file.text = NOTE + file.text
+    file.save()
+    assert fix_all(file) == []
+    file.save()
+    assert is_fixed(file)
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    """Stops the time, so that a slow machine can't delay a save. Append seconds to let them pass."""
+    seconds = [time.monotonic()]
+    monkeypatch.setattr(time, "monotonic", lambda: sum(seconds))
+    return seconds
+
+
+@pytest.mark.parametrize("keys", [1, 3])
+def test_a_save_may_arrive_after_later_changes(editor, file, clock, keys):
+    for _ in range(3):
+        saved = file.text
+        for _ in range(keys):
+            file.edit((0, 0, NOTE))
+        clock.append(0.5)
+        editor.tell("textDocument/didSave", {"textDocument": {"uri": file.uri}, "text": saved})
+        assert is_fixed(file)
+    assert editor.messages == []
+
+
+@pytest.mark.parametrize("between", ["pause", "save", "late save", "whole text", "reopening"])
+def test_an_unreported_undo_is_no_late_save(editor, file, clock, between):
+    file.edit((0, 0, NOTE))
+    if between == "pause":
+        clock.append(2)
+    elif between == "save":
+        file.save()
+    elif between == "late save":
+        editor.tell("textDocument/didSave", {"textDocument": {"uri": file.uri}, "text": TEXT})
+    elif between == "whole text":
+        file.change([{"text": file.text}])
+    else:
+        file.close()
+        file = editor.open("main.tf", file.text)
+    file.text = TEXT
     file.save()
     assert fix_all(file) == []
     file.save()
