@@ -44,6 +44,31 @@ for _, name in ipairs({ "new.tf", "new.tofu" }) do
   passes(name, function() return has("legacy-splat") end)
 end
 
+-- The buffer changes while the menu is open, as it does when an auto-save fixes the splat.
+local choose
+vim.ui.select = function(actions, _, on_choice)
+  choose = function() on_choice(actions[1]) end
+end
+vim.fn.setline(2, "  arns = var.hosts.*.arn")
+vim.fn.search("hosts")
+vim.lsp.buf.code_action()
+passes("the menu opens", function() return choose ~= nil end)
+vim.fn.setline(2, "  arns = var.hosts[*].arn")
+choose()
+passes("the server sees the change", function() return not has("legacy-splat") end)
+passes("an outdated quick fix is refused", function() return vim.fn.getline(2) == "  arns = var.hosts[*].arn" end)
+
+local module = vim.fn.tempname()
+vim.fn.mkdir(module)
+vim.fn.writefile({ 'resource "terraform_data" "a" { for_each = toset(["a"]) }' }, module .. "/main.tf")
+vim.fn.writefile({ "locals {", "  a = terraform_data.a[*].id", "  b = terraform_data.a[*].id", "}" }, module .. "/closed.tf")
+vim.cmd.edit({ module .. "/main.tf", bang = true })
+passes("findings in a closed file", function() return #vim.diagnostic.get(vim.fn.bufadd(module .. "/closed.tf")) > 0 end)
+vim.lsp.buf.code_action({ apply = true })
+passes("an edit of a closed file", function()
+  return vim.fn.getbufoneline(module .. "/closed.tf", 2) == "  a = values(terraform_data.a)[*].id"
+end)
+
 local folder = vim.fn.tempname()
 local function git(...)
   local identity = { "git", "-c", "user.name=Test", "-c", "user.email=test@example.com" }

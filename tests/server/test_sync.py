@@ -141,6 +141,14 @@ def test_an_edit_after_a_lost_change_has_no_outdated_version(tmp_path):
     assert version() == file.version
 
 
+def test_the_current_file_comes_first_so_that_neovim_checks_its_version(tmp_path):
+    editor = Editor(tmp_path, workspace_edit={"documentChanges": True})
+    for file in [editor.open("main.tf", BLOCK + IDS), editor.open("outputs.tf", IPS)]:
+        (update,) = [action for action in file.actions(file.text.index("*")) if action["title"].startswith("Update")]
+        first, _ = update["edit"]["documentChanges"]
+        assert first["textDocument"] == {"uri": file.uri, "version": file.version}
+
+
 def test_a_save_with_an_unexpected_text_stops_edits_until_the_next_save(file):
     file.text = NOTE + file.text
     file.save()

@@ -1,6 +1,6 @@
 -- `:LspSplatLsFixWorkspace`
 --
--- Neovim applies the server's edits without checking which text they were made for.
+-- Neovim only checks the version of an edit's first file, and a file that the server has read from disk has none.
 -- So the command blocks typing, and edits are refused if a buffer may differ from the server's text.
 
 local send_text = require("splat_ls.send_text")
