@@ -23,7 +23,7 @@ def splat_loop(context: NodeContext) -> str:
     # Write the loop for any caller, so that it also checks for nulls that this plan doesn't have.
     found = splats(context.in_plan)
     wrapping = [splat.site.marker for splat in found if splat.source_value.is_map or splat.source_value.is_single]
-    return to_for(found[0].site.traversal, context.source_text, context.scope, wrapping=wrapping, keeps_values=True)
+    return to_for(found[0].site.traversal, context.source_text, context.scope, wrapping=wrapping, with_values_call=True)
 
 
 def mixed_results(context: NodeContext) -> FailureSite | None:

@@ -21,7 +21,7 @@ def to_for(
     naming: Naming = Naming.LETTERS,
     wrapping: Collection[int] = (),
     *,
-    keeps_values: bool = False,
+    with_values_call: bool = False,
 ) -> str:
     """Returns a traversal with each of its splats written as a `for`.
 
@@ -35,7 +35,7 @@ def to_for(
     Any other source of unknown type is assumed to be a list.
     `wrapping` has the `SplatSite.marker` of each splat whose source counts as a single value, whatever its type.
 
-    `values(x)[*]` becomes a loop directly over `x`, unless `keeps_values` is set.
+    `values(x)[*]` becomes a loop directly over `x`, unless `with_values_call` is set.
     """
     steps = traversal.steps
     first, *others = splat_sites(traversal)
@@ -78,7 +78,7 @@ def to_for(
             return f"({conditional})" if has_rest else conditional
         return loop
 
-    map_ = None if keeps_values else map_in_values(first)
+    map_ = None if with_values_call else map_in_values(first)
     source = text[map_.start : map_.end] if map_ else text[traversal.start : steps[first.marker].start]
     return write_steps(source, first.source_value(scope), scope, start=first.marker, end=len(steps))
 
