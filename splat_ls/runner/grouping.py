@@ -80,6 +80,7 @@ def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
     """
     whole = replace(fix, edits=compatible([fix, *others]))
     included = [part for part in (fix, *others) if part and part.edits[0] in whole.edits]
+    whole = whole.with_warnings(warning for part in included for warning in part.warnings)
     if len(included) > 1:
         remarks = filter(None, (fix.remark, f"fixes {len(included)} uses"))
         whole = replace(whole, remark=", ".join(remarks))

@@ -104,6 +104,11 @@ test("a legacy splat that fails shows what it means, and what was probably meant
   await page.locator("#here", { hasText: /It means\[for o in local.hosts : o.nics\]\[0\].ipProbably meant\[for o in local.hosts : o.nics\[0\].ip\]/ }).waitFor();
 });
 
+test("what was probably meant keeps its warning", async () => {
+  await setText(page, 'hosts = { web = { ip = "a" } }\nip = local.hosts.*.ip[0]');
+  await page.locator("#here h2", { hasText: "Probably meant (sorted by key)" }).waitFor();
+});
+
 test("attributes are completed", async () => {
   await setText(page, 'resource "aws_instance" "web" {\n  count = 2\n}\n\nlocals {\n}');
   await page.locator(".cm-line", { hasText: "locals {" }).click();

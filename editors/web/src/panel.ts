@@ -14,6 +14,8 @@ const SHOWN_FINDINGS = 100;
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
 const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
+/** The words before a repair. They include its warnings, as in "Probably meant (sorted by key)". */
+const REPAIR_LABEL = /Probably meant(?: \([^()]*\))?(?=:$)/;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -80,7 +82,7 @@ interface Meaning {
   range?: Range;
   sentence?: string;
   code?: string;
-  repair?: string;
+  repair?: { label: string; code: string };
   results?: { label: string; text: string }[];
 }
 
@@ -95,7 +97,8 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
   const parts = (hover.contents as MarkupContent).value.split("\n\n");
   const sentence = parts.find((part) => !CODE_BLOCK.test(part) && !RESULT.test(part));
   const blocks = parts.flatMap((part) => CODE_BLOCK.exec(part)?.[2] ?? []);
-  const repair = parts.some((part) => part.endsWith("Probably meant:")) ? blocks.pop() : undefined;
+  const [repairLabel] = parts.flatMap((part) => REPAIR_LABEL.exec(part)?.[0] ?? []);
+  const repair = repairLabel ? { label: repairLabel, code: blocks.pop()! } : undefined;
   const results = parts.flatMap((part) => {
     const found = RESULT.exec(part)?.groups;
     return found ? [{ label: found.label!, text: found.line ?? found.lines ?? found.words! }] : [];
@@ -150,8 +153,8 @@ function* explanation({ sentence = "", code, repair, results = [] }: Meaning, vi
   }
   // A fix's button shows the repair, too. But next to what a legacy splat means, its `for` shows the difference.
   if (repair !== undefined && (code !== undefined || fixes.length === 0)) {
-    yield element("h2", "", "Probably meant");
-    yield element("pre", "", colored(repair));
+    yield element("h2", "", repair.label);
+    yield element("pre", "", colored(repair.code));
   }
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
     if (group.length > 0) {

@@ -35,7 +35,7 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
     if explanation.equivalent and explanation.repair:
-        page.paragraphs.append("Probably meant:")
+        page.paragraphs.append(explanation.repair_label)
     if explanation.repair:
         page.paragraphs.append(page.block(visible(one_line(explanation.repair))))
     planned = shape.planned
@@ -66,7 +66,7 @@ def _first_paragraph(explanation: Explanation) -> str:
     if explanation.is_mistake and explanation.equivalent:
         return f"{explanation.sentence}. It means:"
     if explanation.repair:
-        return f"{explanation.sentence}. Probably meant:"
+        return f"{explanation.sentence}. {explanation.repair_label}"
     return explanation.sentence
 
 

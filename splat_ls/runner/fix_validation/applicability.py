@@ -1,15 +1,16 @@
-"""Decides whether a valid fix may be applied automatically, by comparing the old expression with the new one."""
+"""Decides whether a valid fix may be applied automatically, and whether it needs a warning about keys."""
 
 from __future__ import annotations
 
 from splat_ls.base.record import replace
-from splat_ls.lint.fixes.fix import Applicability, Fix
+from splat_ls.lint.fixes.fix import Applicability, Fix, KeyWarning
 from splat_ls.runner.fix_validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.runner.fix_validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.runner.fix_validation.trial import Trial
 from splat_ls.runner.fix_validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
+from splat_ls.terraform.semantic.context import NodeContext
 
 
 def downgrade_applicability(fix: Fix, trial: Trial) -> Fix:
@@ -18,13 +19,7 @@ def downgrade_applicability(fix: Fix, trial: Trial) -> Fix:
     after = trial.after
     changes_keys = may_change_keys(before, after)
     if changes_keys:
-        # Warn that instance keys may change. The warning replaces `fix.remark`, the text in parentheses in the title.
-        # In a `count`, keep an existing remark instead, because it helps the author to choose between fixes.
-        # For example, `count = length(x.*.nics[0])` gets these two:
-        #     Use `x[0].nics` (may change instance keys)
-        #     Use `x[*].nics[0]` (for each element)
-        remark = fix.remark if repetition_of(before.placed) is Repetition.COUNT else ""
-        fix = replace(fix, remark="changes the keys" if before.is_for_each else remark or "may change instance keys")
+        fix = _with_key_warning(fix, before)
     if not fix.applicability.is_opt_in:
         return fix
     if has_side_effects(before, after) or has_other_reading(before, after) or breaks_default_plan(before, after):
@@ -33,3 +28,26 @@ def downgrade_applicability(fix: Fix, trial: Trial) -> Fix:
     if may_change_plan or guesses_shape(before, after):
         return replace(fix, applicability=Applicability.UPDATE)
     return fix
+
+
+def warn_about_own_keys(fix: Fix, trial: Trial) -> Fix:
+    """Warns about keys as `downgrade_applicability` does, but only for a fix inside `count`, `for_each` or `enabled`.
+
+    This is for an editor's messages, where following the readers of a local would slow down typing.
+    """
+    if repetition_of(trial.before.placed) and may_change_keys(trial.before, trial.after):
+        return _with_key_warning(fix, trial.before)
+    return fix
+
+
+def _with_key_warning(fix: Fix, replaced: NodeContext) -> Fix:
+    if fix.is_equivalent:
+        return fix  # The same value gives the same keys.
+    # Drop the remark, because one such as "keeps the keys" would contradict the warning.
+    # In a `count`, keep the remark, because it helps the author to choose between fixes.
+    # For example, `count = length(x.*.nics[0])` gets these two:
+    #     Use `x[0].nics`
+    #     Use `x[*].nics[0]` (for each element; may change instance keys)
+    if repetition_of(replaced.placed) is not Repetition.COUNT:
+        fix = replace(fix, remark="")
+    return fix.with_warnings([KeyWarning.CHANGED if replaced.is_for_each else KeyWarning.MAY_CHANGE])

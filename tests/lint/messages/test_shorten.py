@@ -48,5 +48,5 @@ def test_a_new_object_keeps_its_keys():
     ids = ", ".join(f"aws_subnet.{name}.id" for name in names)
     (finding,) = check(f'{blocks}resource "terraform_data" "route" {{ for_each = toset([{ids}]) }}')
     assert finding.full_message.endswith(
-        "use `{ public_a = …, public_b = …, public_c = …, private_a = …, private_b = …, …`"
+        "use `{ public_a = …, public_b = …, public_c = …, private_a = …, private_b = …, …` (changes the keys)"
     )

@@ -62,7 +62,7 @@ def test_code_that_fails_is_fixed(value, replacement):
 
 
 @pytest.mark.parametrize(
-    ("block", "for_each", "remark"),
+    ("block", "for_each", "label"),
     [
         ("", '{ for o in var.hosts : try(o.nmae, "a") => o }', "may change instance keys"),
         (
@@ -75,10 +75,10 @@ def test_code_that_fails_is_fixed(value, replacement):
         ("", "{ for o in var.hosts : o.nmae => o }", ""),
     ],
 )
-def test_instances_that_may_exist_keep_their_keys(block, for_each, remark):
+def test_instances_that_may_exist_keep_their_keys(block, for_each, label):
     code = f'{block}\nresource "terraform_data" "a" {{ for_each = {for_each} }}\n'
     ((_, finding),) = findings_of(files_of(code + MODULE.replace("VALUE", "1")))
-    assert finding.fixes[0].remark == remark
+    assert finding.fixes[0].label == label
     assert (finding.best_fix is None) is ("try" in block + for_each)
 
 

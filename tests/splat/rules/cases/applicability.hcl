@@ -168,7 +168,7 @@ resource "other_thing" "this" { address = terraform_data.site[*].id }
 ### A caller may replace the default that fails next to the mistake
 resource "terraform_data" "this" { count = length([var.zones[*]]) + length(var.null_list) }
 #>                                                ^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `var.zones[*]` (without the brackets)
+#> update: Use `var.zones[*]` (without the brackets; may change instance keys)
 #>                                                                         ^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_list` is null
 #> unsafe: Use `coalesce(var.null_list, [])`
 

@@ -453,7 +453,7 @@ locals {
 ### A `count`, a condition or an empty `for_each` that works isn't changed unseen
 resource "terraform_data" "this" { count = contains([var.hosts[*].name], "a") ? 0 : 1 }
 #>                                                  ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `var.hosts[*].name` (without the brackets)
+#> update: Use `var.hosts[*].name` (without the brackets; may change instance keys)
 
 locals { a = try(var.host.nmae, "") == "" ? 1 : 2 }
 #>               ^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `nmae` (the fallback always wins)

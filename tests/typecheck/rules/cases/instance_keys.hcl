@@ -60,8 +60,8 @@ resource "aws_instance" "this" {
 resource "aws_instance" "this" {
   count = length(var.hosts.*.nics[0])
 #>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
-#> manual: Use `var.hosts[0].nics` (may change instance keys)
-#> manual: Use `var.hosts[*].nics[0]` (for each element)
+#> manual: Use `var.hosts[0].nics`
+#> manual: Use `var.hosts[*].nics[0]` (for each element; may change instance keys)
   ami   = var.hosts.name
 #>        ^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `name`
 #> manual: Use `var.hosts[0].name`

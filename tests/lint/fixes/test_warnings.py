@@ -1,0 +1,87 @@
+"""Advice keeps its warning wherever it's shown."""
+
+import json
+
+import pytest
+
+from tests.support.editor import Editor
+from tests.support.findings import check
+
+DECLARATIONS = """
+variable "zones" { type = map(object({ name = string })) }
+variable "hosts" { type = list(object({ ips = list(string) })) }
+variable "site" { type = object({ disks = optional(list(object({ name = string }))) }) }
+resource "terraform_data" "counted" {
+  count = 2
+  input = { name = "a" }
+}
+resource "terraform_data" "keyed" { for_each = toset(["a", "b"]) }
+resource "terraform_data" "single" { input = "a" }
+"""
+WARNINGS = {
+    "for_each = toset(terraform_data.counted[*].id)": "(changes the keys)",
+    "count = length(terraform_data.keyed[*])": "(may change instance keys)",
+    "input = element(var.zones[*].name, 0)": "(sorted by key)",
+    'for_each = toset([try(element(var.zones[*].name, 0), "a")])': "(sorted by key; may change instance keys)",
+}
+
+
+def module(argument):
+    return f'resource "terraform_data" "this" {{\n  {argument}\n}}\n{DECLARATIONS}'
+
+
+@pytest.mark.parametrize(("argument", "warning"), WARNINGS.items())
+def test_in_an_editor(tmp_path, argument, warning):
+    file = Editor(tmp_path).open("main.tf", module(argument))
+    star = file.text.index("*")
+    (finding,) = file.findings
+    assert finding["message"].endswith(warning)
+    assert file.actions(star)[0]["title"].endswith(warning)
+
+
+@pytest.mark.parametrize(("argument", "warning"), [case for case in WARNINGS.items() if "counted" not in case[0]])
+def test_in_the_hover_of_a_map_splat(tmp_path, argument, warning):
+    file = Editor(tmp_path).open("main.tf", module(argument))
+    assert f"Probably meant {warning}:" in file.ask("hover", file.text.index("*"))["contents"]["value"]
+
+
+@pytest.mark.parametrize(("argument", "warning"), WARNINGS.items())
+@pytest.mark.parametrize("output_format", ["full", "concise", "json", "sarif", "github", "gitlab"])
+def test_in_each_format(splat_ls, argument, warning, output_format):
+    output = splat_ls(f"check --format {output_format} -", module(argument)).out
+    if output_format == "sarif":
+        output = json.loads(output)["runs"][0]["results"][0]["message"]["text"]
+    assert warning in output
+
+
+def test_in_explain_and_convert(splat_ls):
+    splat_ls.write({"main.tf": DECLARATIONS})
+    assert "Probably meant (sorted by key): " in splat_ls("explain 'var.zones.*.name[0]'").out
+    assert "(sorted by key)" in splat_ls("convert --to for 'element(var.zones[*].name, 0)'").err
+
+
+def test_check_follows_a_local_to_the_keys(splat_ls):
+    text = module("count = local.number") + "locals { number = length(terraform_data.keyed[*]) }"
+    assert "(may change instance keys)" in splat_ls("check --format concise -", text).out
+
+
+def test_a_remark_does_not_displace_a_warning():
+    (finding,) = check(module("count = length(var.hosts.*.ips[0])"))
+    assert [fix.label for fix in finding.menu] == ["", "for each element; may change instance keys"]
+
+
+@pytest.mark.parametrize(
+    "argument",
+    [
+        "for_each = toset([terraform_data.counted.*.input.name[0]])",
+        "for_each = { for name in terraform_data.single[*].input : name => 1 }",
+        "for_each = toset([element(terraform_data.single[*].input, 0)])",
+        "for_each = toset(var.site.disks[*].name)",
+        "for_each = toset(var.zones[*].name)",
+        "input = toset(terraform_data.keyed[*].id)",
+    ],
+)
+def test_no_warning_if_no_deployed_key_can_change(argument):
+    (finding,) = check(module(argument))
+    assert finding.menu
+    assert not any("change" in fix.title for fix in finding.menu)
