@@ -123,6 +123,8 @@ class _Validator:
                 continue
             if isinstance(candidate, CauseFix):
                 fix = self._validate_at_cause(candidate, subject)
+            elif _is_second_form(candidate, offered, subject):
+                fix = candidate
             else:
                 # Validate with the defaults, except for the second meaning of ambiguous code such as `hosts.*.ips[0]`:
                 #     (hosts[*].ips)[0]    the safe fix, which keeps the meaning
@@ -274,6 +276,19 @@ class _Validator:
         if uses_defaults:
             problems += _failures(attribute.in_plan, _plan_sites(attribute), "defaults")
         return problems
+
+
+def _is_second_form(fix: Fix, offered: Sequence[Fix], subject: NodeContext) -> bool:
+    """Returns whether `fix` and one of the `offered` fixes both keep the value of working code.
+
+    Such a fix needs no validation, which is slow for a value with many readers.
+    For example, `web[0].id` works wherever `(web[*].id)[0]` does.
+    A fix that may be applied automatically doesn't count, because validation also decides its applicability.
+    """
+    if not fix.is_equivalent or fix.applicability.is_opt_in or not any(other.is_equivalent for other in offered):
+        return False
+    failing = [site.context for site in failure_sites(subject.attribute)]
+    return not any(subject.contains(context) or context.contains(subject) for context in failing)
 
 
 def _works_by_itself(fix: Fix, subject: NodeContext) -> bool:
