@@ -397,3 +397,34 @@ locals {
 #>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
 #> manual: Use `flatten([for i in [0, 1] : "${element(var.teams[*].users, i)}"])`
 }
+
+### The brackets of a fallback aren't the mistake
+locals {
+  a = join(",", [coalescelist(var.teams[*].users, [["none"]])[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `coalescelist(var.teams[*].users, [["none"]])[0]` (without the brackets)
+#>                                                ^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  b = join(",", [element(concat(var.teams[*].users, [[]]), 0)])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `element(concat(var.teams[*].users, [[]]), 0)` (without the brackets)
+  c = join(",", [try(var.teams[*].users, [["none"]])[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `try(var.teams[*].users, [["none"]])[0]` (without the brackets)
+#>                                       ^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  d = join(",", [(var.on ? [["none"]] : var.teams[*].users)[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `(var.on ? [["none"]] : var.teams[*].users)[0]` (without the brackets)
+#>                         ^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+}
+
+### Brackets around a splat are still the mistake next to a fallback
+locals {
+  a = join(",", [element(concat([var.hosts[*].name], [""]), 0)])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#>                              ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+  b = join(",", [coalescelist([var.hosts[*].name], [["none"]])[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#>                            ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+}
