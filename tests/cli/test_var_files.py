@@ -169,3 +169,13 @@ def test_a_stray_tfvars_file_does_not_lead_out_of_the_repository(splat_ls, monke
     ran = splat_ls("check")
     assert ran.status == 0
     assert "1 tfvars file belongs to no module" in ran.out
+
+
+@pytest.mark.parametrize(("outer_repository", "status"), [({".git/HEAD": ""}, 1), ({}, 0)])
+def test_a_named_file_in_a_submodule_leads_to_the_outer_repository(splat_ls, monkeypatch, outer_repository, status):
+    splat_ls.write({"main.tf": 'variable "zones" { type = list(string) }', **outer_repository})
+    splat_ls.write({"envs/.git": "gitdir: ../.git/modules/envs", "envs/prod.tfvars": 'zones = "a"'})
+    monkeypatch.chdir("envs")
+    ran = splat_ls("check prod.tfvars")
+    assert ran.status == status
+    assert ("type-mismatch" in ran.out) is bool(outer_repository)
