@@ -136,3 +136,48 @@ def test_without_a_repository_only_files_below_the_module_are_read(splat_ls):
 def test_a_template_beyond_the_limits_is_unknown(splat_ls, expression):
     splat_ls.write({"main.tf": CALL % 'templatefile("t", { a = var.a })', "t": f"${{{expression}}}"})
     assert found(splat_ls) == []
+
+
+MAPS = (
+    """
+variable "names" { type = set(string) }
+variable "tags" { type = map(string) }
+resource "terraform_data" "host" { for_each = var.names }
+resource "terraform_data" "site" { for_each = toset(["eu"]) }
+"""
+    + CALL % 'templatefile("t", { hosts = terraform_data.host, sites = terraform_data.site, tags = var.tags })'
+)
+
+
+@pytest.mark.parametrize(
+    ("template", "name"),
+    [
+        ("%{ for id in hosts[*].id }\n${id}\n%{ endfor }", "hosts"),
+        ("%{ for id in (hosts.*.id) }\n${upper(id)}\n%{ endfor }", "hosts"),
+        ("%{ for host in hosts[*] }\n${host.id}\n%{ endfor }", "hosts"),
+        ('${join(",", hosts[*].id)}', "hosts"),
+        ('${join(",", sites[*].id)}', "sites"),
+        ('${join(",", tags[*])}', "tags"),
+    ],
+)
+def test_the_splat_of_a_map_is_blamed(splat_ls, template, name):
+    splat_ls.write({"main.tf": MAPS, "t": template})
+    (message,) = found(splat_ls)
+    assert message.endswith(f": In t:1, `{name}` is a map, not a list. Call `values` on it before the splat")
+
+
+@pytest.mark.parametrize(
+    "template",
+    [
+        "${merge(tags[*]...)}\n",
+        "${keys(tags[*])}",
+        "${upper(sites[*].eu.id)}",
+        '${upper(hosts[*]["web"].id)}',
+        "%{ for site in sites[*].eu }${site.idd}%{ endfor }",
+        "%{ for all in tags[*] }${hosts}%{ endfor }",
+    ],
+)
+def test_a_splat_that_needs_no_values_is_not_blamed(splat_ls, template):
+    splat_ls.write({"main.tf": MAPS, "t": template})
+    (message,) = found(splat_ls)
+    assert "`values`" not in message
