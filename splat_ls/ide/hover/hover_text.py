@@ -30,8 +30,8 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
     """Returns a hover with the parts that `explanation` has: a sentence, equivalent code, a repair, type and value."""
     page = _Page(is_markdown=is_markdown)
     shape = explanation.shape
-    if explanation.sentence:
-        page.paragraphs.append(_first_paragraph(explanation))
+    if first := _first_paragraph(explanation):
+        page.paragraphs.append(first)
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
     if explanation.equivalent and explanation.repair:
@@ -67,7 +67,7 @@ def _first_paragraph(explanation: Explanation) -> str:
         return f"{explanation.sentence}. It means:"
     if explanation.repair:
         return f"{explanation.sentence}. {explanation.repair_label}"
-    return explanation.sentence
+    return ". ".join(filter(None, (explanation.sentence, explanation.plan_failure)))
 
 
 def _type_label(shape: Shape) -> str:

@@ -9,7 +9,7 @@ from splat_ls.ide.hover.element_origin import element_origin, nonempty_branch
 from splat_ls.ide.hover.explanation import Explanation, explain
 from splat_ls.ide.hover.key_sentence import key_sentence
 from splat_ls.ide.hover.local_sentence import definition_code, local_sentence
-from splat_ls.ide.hover.mistake import find_caveat
+from splat_ls.ide.hover.mistake import find_caveat, find_plan_failure
 from splat_ls.ide.hover.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.values.plans import ends_up_secret
 from splat_ls.ide.values.shape import is_more_than_literal, shape_of, values_of
@@ -121,7 +121,8 @@ def _explain_element(context: NodeContext, collection: NodeContext, path: str) -
 def _explain_local_reference(context: NodeContext, reference: Traversal) -> Explanation:
     definition = local_value(context)
     if definition is None or not is_more_than_literal(definition.node):
-        return Explanation(find_caveat(context) or "", shape=values_of(context))
+        caveat = find_caveat(context) or ""
+        return Explanation(caveat, shape=values_of(context), plan_failure=find_plan_failure(context))
     if len(reference.steps) > 1 or ends_up_secret(context):
         return Explanation(shape=shape_of(context))
     return Explanation(local_sentence(definition), equivalent=definition_code(definition), shape=shape_of(definition))
