@@ -13,6 +13,7 @@ replaces the faulty expression. A problem only counts against the fix if the mas
 
 The comparison covers the edited attribute and all attributes that read it, also in child modules. It runs with and
 without the defaults, and includes type errors that `try` would hide. Safe fixes keep the value, and aren't validated.
+Nor is a second form with the same value.
 """
 
 from __future__ import annotations
