@@ -27,6 +27,7 @@ _TWO_LABELS: Final = "resource|data|ephemeral|action"
 _ONE_LABEL: Final = "variable|output|module|provider|check|run|mock_provider"
 _NO_LABEL: Final = "locals|terraform|moved|removed|import"
 _OFTEN_NESTED: Final = "test|variables|override_resource|override_data|override_module"
+"""These have no label either. Nested blocks often have the same names, so such a header is never surely top-level."""
 
 _QUOTED: Final = r'[ \t]+"[^"\n]*"'
 SURELY_TOP_LEVEL: Final = re.compile(
@@ -43,6 +44,7 @@ _NESTED_HEADERS: Final = {
     "resource": re.compile(rf"(?:import|{_OFTEN_NESTED})\b"),
     **dict.fromkeys(("data", "run", "mock_provider"), re.compile(rf"(?:{_OFTEN_NESTED})\b")),
 }
+"""For each type of block, the nested headers that look like top-level headers."""
 
 
 def may_be_nested(text: str, at: Offset, outer_type: str) -> bool:

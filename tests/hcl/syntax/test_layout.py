@@ -50,6 +50,7 @@ VALUES = [
     "merge({\nk = 1\n}, {\n})",
     "<<-EOT\n{\n}\nEOT",
     "<<EOT\n}\nEOT",
+    '"a/*/b" /*\n}\nlocals {\n*/',
     '"\\"" /*\n}\nlocals {\n*/',
 ]
 COMMENTS = ["# }", "// lifecycle {", "/* { */", '/*\n}\n\noutput "old" {\n*/', "/* a */ /*\n}\nlocals {\n*/"]
@@ -79,7 +80,8 @@ class RandomFile:
         rng = self._rng
         type_, *labels = header.split()
         spelling = rng.choice([' "{}"', ' "{}"', " {}", '"{}"', ' /* a */ "{}"'])
-        self._write(type_ + "".join(map(spelling.format, labels)) + " {", depth)
+        comment = rng.choices(["", "/* a */ ", "/* a\nb */ "], weights=[8, 1, 1])[0]
+        self._write(comment + type_ + "".join(map(spelling.format, labels)) + " {", depth)
         attributes = []
         blocks = []
         for _ in range(rng.randrange(4)):
@@ -163,6 +165,7 @@ def test_a_brace_in_a_comment_does_not_cut_off_a_nested_block(header, nested):
     "block",
     [
         '  output "a" {\n    value = 1\n  }\n',
+        'locals { # modules/*\n  a = ["a/*/b", "c/*"]\n}\n',
         "output a {\n    value = 1\n  }\n",
         "override_data {\n    target = a\n  }\n",
         'run "a" {\n  variables {\n  }\n}\n',
@@ -199,3 +202,7 @@ def test_an_unclosed_block_does_not_swallow_a_block_that_could_be_nested(first, 
 
 def test_a_missing_header_does_not_cut_off_a_nested_block():
     assert types_of('run "a" {\n    condition = true\n  }\n  variables {\n  }\n}\n') == ["run"]
+
+
+def test_a_heredoc_may_hold_blocks_after_a_brace_in_a_comment():
+    assert reasons("locals {\n  # }\n  a = <<EOT\nterraform {\n}\nlocals {\n}\nEOT\n}\n") == []
