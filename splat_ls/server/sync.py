@@ -55,7 +55,7 @@ class DocumentSync:
 
     def lose_change(self, path: str) -> None:
         """Records that the editor may have changed a file in an unknown way."""
-        self._out_of_step.add(path)
+        self._put_out_of_step(path)
         self._unknown_versions.add(path)
 
     def reset(self, path: str) -> None:
@@ -76,20 +76,27 @@ class DocumentSync:
                 else:
                     self._replace_text(file, change.text)
         except Exception:
-            self._out_of_step.add(file.path)
+            self._put_out_of_step(file.path)
             raise
 
     def save(self, file: File, text: str) -> None:
         """Brings a file back in step with the `text` that the editor has saved."""
+        is_unexpected = normalized(text) != normalized(file.tree.text)
+        if is_unexpected and self._replaced[file.path].take(text):
+            return  # The save is merely late, so `text` is older than the server's text.
+        # Saves arrive in order, so no later save can carry an older text.
+        self._replaced.pop(file.path, None)
         if not self.is_in_step(file.path) or file.tree.document.has_ambiguous_positions:
             self._replace_text(file, text)
-        elif normalized(text) == normalized(file.tree.text):
-            # Saves arrive in order, so no later save can carry an older text.
-            self._replaced.pop(file.path, None)
-        elif not self._replaced[file.path].take(text):
+        elif is_unexpected:
             # Trust neither text until the next save, because either can be out of date.
             # The editor may have failed to report a change, or the user may have typed during a slow write.
             self.lose_change(file.path)
+
+    def _put_out_of_step(self, path: str) -> None:
+        self._out_of_step.add(path)
+        # Forget the earlier texts, because the lost change may be an undo that has brought one of them back.
+        self._replaced.pop(path, None)
 
     def _replace_range(self, file: File, change: types.TextDocumentContentChangePartial) -> None:
         mapper = file.mapper
@@ -99,7 +106,7 @@ class DocumentSync:
         if joined := _joined_letter(mapper.document, edit):
             edit = joined
         elif not _fits(mapper, change.range):
-            self._out_of_step.add(file.path)
+            self._put_out_of_step(file.path)
         # Apply even a change that doesn't fit, so that findings and hovers follow the typing as well as they can.
         self._apply(file, edit)
 

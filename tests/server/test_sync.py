@@ -198,6 +198,26 @@ def test_an_unreported_undo_is_no_late_save(editor, file, clock, between):
     assert is_fixed(file)
 
 
+def test_a_late_save_does_not_bring_back_an_old_text_after_a_slow_save(editor, file, clock):
+    for seconds in (2, 0):
+        saved = file.text
+        file.edit((0, 0, NOTE))
+        clock.append(seconds)
+        editor.tell("textDocument/didSave", {"textDocument": {"uri": file.uri}, "text": saved})
+    assert fix_all(file) == []
+    file.save()
+    assert is_fixed(file)
+
+
+@pytest.mark.usefixtures("clock")
+def test_a_save_makes_up_for_a_lost_undo(editor, file):
+    file.edit((0, 0, NOTE))
+    editor.send_text("{}")
+    file.text = TEXT
+    file.save()
+    assert is_fixed(file)
+
+
 def test_a_save_may_change_the_line_endings(file):
     file.text = file.text.replace("\r\n", "\n").rstrip()
     file.save()
