@@ -156,6 +156,8 @@ resource "terraform_data" "site" { for_each = toset(["eu"]) }
         ("%{ for id in (hosts.*.id) }\n${upper(id)}\n%{ endfor }", "hosts"),
         ("%{ for host in hosts[*] }\n${host.id}\n%{ endfor }", "hosts"),
         ('${join(",", hosts[*].id)}', "hosts"),
+        ("%{ for id in toset(hosts[*].id) }\n${id}\n%{ endfor }", "hosts"),
+        ("${element(hosts[*].id, 0)}\n", "hosts"),
         ('${join(",", sites[*].id)}', "sites"),
         ('${join(",", tags[*])}', "tags"),
     ],
@@ -163,13 +165,15 @@ resource "terraform_data" "site" { for_each = toset(["eu"]) }
 def test_the_splat_of_a_map_is_blamed(splat_ls, template, name):
     splat_ls.write({"main.tf": MAPS, "t": template})
     (message,) = found(splat_ls)
-    assert message.endswith(f": In t:1, `{name}` is a map, not a list. Call `values` on it before the splat")
+    assert message.endswith(f": In t:1, the splat needs `values`, because `{name}` is a map")
 
 
 @pytest.mark.parametrize(
     "template",
     [
         "${merge(tags[*]...)}\n",
+        "%{ for i, id in hosts[*].id }${i.name}%{ endfor }",
+        "${upper(try(sites[*].id, []))}",
         "${keys(tags[*])}",
         "${upper(sites[*].eu.id)}",
         '${upper(hosts[*]["web"].id)}',
