@@ -428,3 +428,21 @@ locals {
 #>                            ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `var.hosts[*].name` (without the brackets)
 }
+
+### A fallback may be in a local or in `tolist`
+locals {
+  none = [["none"]]
+  a    = join(",", [coalescelist(var.teams[*].users, local.none)[0]])
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `coalescelist(var.teams[*].users, local.none)[0]` (without the brackets)
+  b    = join(",", [coalescelist(var.teams[*].users, tolist([["none"]]))[0]])
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `coalescelist(var.teams[*].users, tolist([["none"]]))[0]` (without the brackets)
+#>                                                          ^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+}
+
+### Brackets with more levels than the other list are no fallback
+output "a" { value = concat([var.teams[*].users], var.teams[*].users) }
+#>                          ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `var.teams[*].users` (without the brackets)
+#> manual: Use `flatten(var.teams[*].users)`
