@@ -34,7 +34,7 @@ from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
 from splat_ls.lint.failures.plan_failures import recurrence_without
 from splat_ls.lint.failures.unexpected_failures import is_intended
 from splat_ls.lint.failures.value_policy import placeholders_for_fixes
-from splat_ls.lint.fixes.fix import Applicability, CauseFix, Fix
+from splat_ls.lint.fixes.fix import Applicability, CauseFix, Fix, manual
 from splat_ls.lint.messages.phrases import attribute_name
 from splat_ls.lint.rule import Rule, Violation
 from splat_ls.lint.settings import Severity
@@ -102,7 +102,9 @@ def valid_fixes(
         menu.extend(islice(stream, MAX_FIXES - 1))
         if any(fix.is_alternative for fix in menu):
             menu[0] = replace(menu[0], applicability=Applicability.MANUAL)
-    return menus
+        if menu and menu[0].is_withheld:
+            menu[:] = filter(None, map(manual, menu))
+    return [[fix for fix in menu if not fix.is_withheld] for menu in menus]
 
 
 class _Validator:
@@ -124,7 +126,7 @@ class _Validator:
                 continue
             if isinstance(candidate, CauseFix):
                 fix = self._validate_at_cause(candidate, subject)
-            elif _is_second_form(candidate, offered, subject):
+            elif not violation.operations and _is_second_form(candidate, offered, subject):
                 fix = candidate
             else:
                 # Validate with the defaults, except for the second meaning of ambiguous code such as `hosts.*.ips[0]`:
@@ -136,7 +138,9 @@ class _Validator:
                 fix = self._validate(candidate, subject, violation.operations, uses_defaults=not is_second_meaning)
                 if fix is None:
                     rejected.append(candidate)
-            if fix and all((fix.local, fix.edits) != (earlier.local, earlier.edits) for earlier in offered):
+            if fix and fix.is_withheld:
+                yield fix
+            elif fix and all((fix.local, fix.edits) != (earlier.local, earlier.edits) for earlier in offered):
                 offered.append(fix)
                 yield fix
         if violation.offers_partial_fix and not any(map(_is_advice, offered)):
@@ -327,7 +331,7 @@ def _is_flat_set_in_for_each(context: NodeContext) -> bool:
 
 
 def _is_advice(fix: Fix) -> bool:
-    return fix.applicability is not Applicability.GUESS
+    return fix.applicability is not Applicability.GUESS and not fix.is_withheld
 
 
 def _with_place_of_cause(fix: Fix, cause: NodeContext, use: NodeContext) -> Fix:
