@@ -132,9 +132,8 @@ def _fixes_in(working: AttributeContext, finding: Finding, rules: Sequence[Rule]
 
 
 def _common_fixes(fixes: Sequence[Fix], menus: Sequence[Sequence[Fix]]) -> Iterator[Fix]:
-    """Yields the fixes that are in all `menus`, each with its weakest applicability and all of its warnings."""
+    """Yields the fixes that are in all `menus`, each with its weakest applicability in any menu."""
     for fix in fixes:
         same = [other for menu in menus for other in menu if other.edits == fix.edits]
         if len(same) == len(menus):
-            weakest = max(same, key=lambda other: list(Applicability).index(other.applicability))
-            yield weakest.with_warnings(warning for other in same for warning in other.warnings)
+            yield max(same, key=lambda other: list(Applicability).index(other.applicability))

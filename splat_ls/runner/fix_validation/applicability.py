@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from splat_ls.base.record import replace
 from splat_ls.lint.fixes.fix import Applicability, Fix, KeyWarning
+from splat_ls.lint.fixes.indexes import KEEPS_KEYS
 from splat_ls.runner.fix_validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.runner.fix_validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.runner.fix_validation.trial import Trial
 from splat_ls.runner.fix_validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
-from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import NodeContext
 
@@ -43,11 +43,7 @@ def warn_about_own_keys(fix: Fix, trial: Trial) -> Fix:
 def _with_key_warning(fix: Fix, replaced: NodeContext) -> Fix:
     if fix.is_equivalent:
         return fix  # The same value gives the same keys.
-    # Drop the remark, because one such as "keeps the keys" would contradict the warning.
-    # In a `count`, keep the remark, because it helps the author to choose between fixes.
-    # For example, `count = length(x.*.nics[0])` gets these two:
-    #     Use `x[0].nics`
-    #     Use `x[*].nics[0]` (for each element; may change instance keys)
-    if repetition_of(replaced.placed) is not Repetition.COUNT:
+    if fix.remark == KEEPS_KEYS:
+        # That remark is about the keys of a map, but it would seem to contradict the warning.
         fix = replace(fix, remark="")
     return fix.with_warnings([KeyWarning.CHANGED if replaced.is_for_each else KeyWarning.MAY_CHANGE])

@@ -40,7 +40,7 @@ def absence_fixes(site: FailureSite) -> Iterator[Fix | None]:
     elif site.step and {use.guard.reach for use in final_uses(context)} == {Tristate.NO}:
         # Only offer `try` if every use of the value is unreachable, because it would hide a real mistake otherwise.
         # An example is a local `role = var.role_arns[0]` whose readers are all switched off.
-        yield replace_node(context, f"try({context.text}, null)")
+        yield replace_node(context, f"try({context.text}, null)", is_equivalent=True)
     yield null_filter_fix(context, site)
 
 
@@ -61,9 +61,9 @@ def missing_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
         # Steps and most operators fail for null, and the author of `[x[0].id, "a"]` doesn't want `[null, "a"]`.
         return
     elif is_optional:
-        yield _unless_required(as_unsafe(replace_node(context, f"one({every})")), context)
+        yield _unless_required(as_unsafe(replace_node(context, f"one({every})", is_equivalent=True)), context)
     else:
-        yield _unless_required(replace_node(context, f"try({context.text}, null)"), context)
+        yield _unless_required(replace_node(context, f"try({context.text}, null)", is_equivalent=True), context)
 
 
 def _unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
@@ -88,11 +88,11 @@ def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
             call = context.outer.parent
             splat = plain_splat(context)
             if splat and has_at_most_one(splat) and context.value(index).data == 0:
-                yield _unless_required(replace_node(call, f"one({context.text})"), call)
-            yield _unless_required(replace_node(call, f"try({call.text}, null)"), call)
+                yield _unless_required(replace_node(call, f"one({context.text})", is_equivalent=True), call)
+            yield _unless_required(replace_node(call, f"try({call.text}, null)", is_equivalent=True), call)
 
 
 def null_collection_fix(context: NodeContext) -> Fix | None:
     """Returns the fix that falls back to an empty collection, as in `length(coalesce(var.names, []))`."""
     empty = "{}" if context.value().is_map else "[]"
-    return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})"))
+    return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})", is_equivalent=True))

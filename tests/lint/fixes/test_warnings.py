@@ -85,3 +85,28 @@ def test_no_warning_if_no_deployed_key_can_change(argument):
     (finding,) = check(module(argument))
     assert finding.menu
     assert not any("change" in fix.title for fix in finding.menu)
+
+
+def test_no_title_both_keeps_and_changes_keys():
+    (finding,) = check(module("count = length(var.zones[*].name)"))
+    assert [fix.label for fix in finding.menu if "=>" in fix.replacement] == ["may change instance keys"]
+
+
+def test_a_fallback_for_one_environment_changes_no_key_in_another(splat_ls):
+    splat_ls.write({"main.tf": module("count = length(var.hosts)")})
+    splat_ls.write({"dev.tfvars": "hosts = null", "prod.tfvars": "hosts = []"})
+    assert "use `coalesce(var.hosts, [])`\n" in splat_ls("check --format concise").out
+
+
+def test_a_fix_of_several_uses_has_the_warnings_of_all():
+    uses = "locals {\n  a = var.m[*].id\n  b = zipmap(var.keys, var.m[*].id)\n}\n"
+    (finding,) = check(uses + 'variable "m" { default = {} }')
+    assert finding.fixes[0].label == "fixes 2 uses; sorted by key"
+
+
+def test_in_the_fix_of_a_local_in_another_file(tmp_path):
+    editor = Editor(tmp_path)
+    editor.open("main.tf", module("count = length(local.ips)") + "locals { ips = [for o in var.hosts : o.ips] }")
+    use = editor.open("outputs.tf", 'output "a" { value = join(",", local.ips) }')
+    titles = [action["title"] for action in use.actions(use.text.index("local"))]
+    assert "Use `flatten(…)` where `local.ips` is defined (may change instance keys)" in titles

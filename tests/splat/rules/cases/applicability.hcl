@@ -228,7 +228,7 @@ locals { a = [for size in [length(terraform_data.site[*])] : size == 1 ? "one" :
 ### Another mistake in the attribute may never be reached
 locals { settings = { keys = [terraform_data.three[*].id], names = [for host in var.hosts : host.nmae] } }
 #>                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `terraform_data.three[*].id` (may change instance keys)
+#> update: Use `terraform_data.three[*].id` (without the brackets; may change instance keys)
 #>                                                                                          ^^^^^^^^^ warning unknown-attribute: The elements have no `nmae`
 #> unsafe: Use `host.name`
 resource "terraform_data" "this" { count = length(local.settings.keys) }
@@ -276,7 +276,7 @@ resource "aws_instance" "web" { security_groups = ["${terraform_data.off[*].id}"
 resource "terraform_data" "this" {
   for_each = var.on ? toset([for name in var.names : name if !contains([var.hosts[*].name], name)]) : []
 #>                                                                     ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> update: Use `var.hosts[*].name` (may change instance keys)
+#> update: Use `var.hosts[*].name` (without the brackets; may change instance keys)
 }
 
 ### A local that fails gives no instances

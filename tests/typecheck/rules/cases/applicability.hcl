@@ -486,7 +486,7 @@ module "child" {
   source = "./child"
   names  = [var.hosts[*].name]
 #>         ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> manual: Use `var.hosts[*].name` (may change instance keys)
+#> manual: Use `var.hosts[*].name` (without the brackets; may change instance keys)
 }
 #- child/main.tf
 variable "names" {}
