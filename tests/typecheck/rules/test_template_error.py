@@ -174,6 +174,8 @@ def test_the_splat_of_a_map_is_blamed(splat_ls, template, name):
         "${merge(tags[*]...)}\n",
         "%{ for i, id in hosts[*].id }${i.name}%{ endfor }",
         "${upper(try(sites[*].id, []))}",
+        '%{ for all in tags[*] }${join(",", all)}%{ endfor }',
+        "%{ for site in { tags = tags }[*] }${site.tgas.env}%{ endfor }",
         "${keys(tags[*])}",
         "${upper(sites[*].eu.id)}",
         '${upper(hosts[*]["web"].id)}',
@@ -185,3 +187,8 @@ def test_a_splat_that_needs_no_values_is_not_blamed(splat_ls, template):
     splat_ls.write({"main.tf": MAPS, "t": template})
     (message,) = found(splat_ls)
     assert "`values`" not in message
+
+
+def test_a_source_that_cannot_be_quoted_is_described(splat_ls):
+    splat_ls.write({"main.tf": MAPS, "t": '${join(",", merge(sites, sites)[*].id)}'})
+    assert found(splat_ls) == ["error: In t:1, the splat needs `values`, because its source is a map"]
