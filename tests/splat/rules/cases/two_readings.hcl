@@ -446,3 +446,12 @@ output "a" { value = concat([var.teams[*].users], var.teams[*].users) }
 #>                          ^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> manual: Use `var.teams[*].users` (without the brackets)
 #> manual: Use `flatten(var.teams[*].users)`
+
+### A local with another use is no fallback
+locals {
+  a = [var.hosts[*].name]
+#>    ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+  b = join(",", local.a)
+  c = flatten(concat(local.a, var.teams[*].users))
+}
