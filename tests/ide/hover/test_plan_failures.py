@@ -54,6 +54,12 @@ def test_a_file_name_is_quoted(tmp_path):
     assert hover.startswith("With `__dev__.auto.tfvars`, this fails")
 
 
+def test_a_later_environment_counts_too(tmp_path):
+    write(tmp_path, {"envs/prod.tfvars": "on = true", "envs/test.tfvars": "on = false"})
+    hover, _ = hover_and_findings(tmp_path, FAILING[0])
+    assert hover.startswith("With `envs/test.tfvars`, this fails")
+
+
 def test_alone_the_hover_keeps_its_type(tmp_path):
     hover, _ = hover_and_findings(tmp_path, FAILING[0], options={"standalone": True})
     assert hover.startswith("Fails when `var.on` is false\n\nType: `string`")
