@@ -13,7 +13,10 @@ class InvalidSyntax(SyntaxRule):
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
     In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
-    An argument that's set twice in one block is a syntax error too.
+    Some code is easy to read, but the engines refuse it. It's reported too, and it's still checked and fixed:
+
+        content { allow {} }                        # a block on one line can't contain another block
+        resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
     Editors show these errors once you stop typing, except in the files that they leave to terraform-ls or tofu-ls.
 
@@ -44,5 +47,8 @@ locals {
 output "size" {
   value = 1
   value = 2  # syntax-error
+}
+output "one_line" { value = 1 }
+output "two_lines" { value = 1  # syntax-error
 }
 """

@@ -2,11 +2,15 @@
 
 import pytest
 
+from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.parse_errors import parse_errors
 from splat_ls.hcl.syntax.tree import Tree
 
 PARENTHESES = "Put parentheses around the whole value"
 LATE_BRACE = "A block's `{` must be on the same line as its header"
+NESTED = "Expected a line break after this `{`, because the block contains another block"
+CONTINUED = "Expected a line break after this `{`, because the block ends on a later line"
+AFTER_BLOCK = "Expected a line break after this `}`"
 
 
 def errors_of(text):
@@ -54,6 +58,25 @@ def in_locals(value):
         (in_locals("1\n  $0v$0 = 2"), "`v` is already set in this block"),
         ("locals {\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
         ("locals { # b\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
+        ("locals { /* b */\n  a = 1 $0}$0\n", "Expected a line break before this `}`"),
+        ("a {\n  content $0{$0 allow {} }\n}\n", NESTED),
+        ("a $0{$0 b { c { d = 1 } } }\n", NESTED),
+        ("a $0{$0 b {\n    c = 1\n  }\n}\n", NESTED),
+        ("a $0{$0 b = 1\n}\n", CONTINUED),
+        ("a $0{$0 b = 1 # c\n}\n", CONTINUED),
+        ("a $0{$0 b = 1\n  c = 2 }\n", CONTINUED),
+        ("a $0{$0 b = <<END\nc\nEND\n}\n", CONTINUED),
+        ("a { b = 1$0,$0 c = 2 }\n", "Unexpected `,`"),
+        ("a {\n$0}$0 b {\n}\n", AFTER_BLOCK),
+        ("a {\n$0}$0b {\n}\n", AFTER_BLOCK),
+        ("a {$0}$0 /* b */ c {}\n", AFTER_BLOCK),
+        ("a {\n  b {\n  $0}$0 c = 1\n}\n", AFTER_BLOCK),
+        ("a {\n  b {\n  $0}$0 }\n", AFTER_BLOCK),
+        ("a {\n}$0,$0\n", "Expected a block"),
+        ("a {\n}$0}$0\n", "This `}` has no matching `{`"),
+        ('$0resource "a" "b-${var.c}" {$0\n}\n', "A block's label must be plain text, without `${…}`"),
+        ('a {\n  $0dynamic "${f("b")}" {$0\n  }\n}\n', "A block's label must be plain text, without `${…}`"),
+        ('$0a "%{ if b }c%{ endif }" {$0}\n', "A block's label must be plain text, without `%{…}`"),
         ("$0a {$0\n  b {\n    c = 1\n  c = 2\n}\nlocals {}\n", "This block isn't closed"),
         ("a {\n  $0b$0\n  }\n  c {\n  }\n  d = 1\n}\n", "Expected `name = value` or a block"),
         ("a {\n  # b {\n  $0}$0\n  c = 1\n}\n", "This `}` has no matching `{`"),
@@ -135,6 +158,11 @@ def test_unchecked_code_is_named_once(text, line, message):
         in_locals("[x.*.a, x.1e1[*].id]"),
         "a {\n  b = 1\n  c { b = 1 }\n  c { b = 1 }\n}\n",
         "locals { a = x[*].id }\r\n",
+        "a {}\nb { }\nc { /* d */ }\ne { f = 1 } # g\nh {}",
+        "a { b = [\n  1,\n] }\n",
+        "a { /* b\n */ c = 1 /* d\n */ }\n",
+        "a { /* b */ # c\n  d {} /* e */ // f\n} /* g\n */\n",
+        'a "$${b}" "$$${c}" "%%{d}" "$" /* ${e} */ {}\n',
         "locals {\r\n  a = x[*].id\r\n}\r\n",
         "locals {\n  a = <<END\n}\nEND\n  b = x[*].id\n}\n",
         pytest.param("b {\n" * 50 + "a = x[*].id\n" + "}\n" * 50, id="blocks"),
@@ -143,3 +171,9 @@ def test_unchecked_code_is_named_once(text, line, message):
 )
 def test_valid_code(text):
     assert errors_of(text) == []
+
+
+def test_an_edit_of_the_next_block_can_add_or_remove_the_missing_line_break():
+    joined = Tree.of("a {\n}\n").edited(TextEdit(Span(5, 6), " b {}"))
+    assert [error.reason for error in parse_errors(joined)] == [AFTER_BLOCK]
+    assert list(parse_errors(joined.edited(TextEdit(Span(5, 10), "")))) == []
