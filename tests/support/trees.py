@@ -10,8 +10,9 @@ def shape(block: Block | None) -> Any:
     if block is None:
         return None
     attributes = [(start, attribute.text, attribute.name) for start, attribute in block.attributes]
-    return block.type, block.labels, block.start, block.body_start, attributes, [*map(shape, block.blocks)]
+    offsets = block.start, block.body_start, block.body.end
+    return block.type, block.labels, offsets, attributes, [*map(shape, block.blocks)]
 
 
 def sections(tree: Tree) -> list[Any]:
-    return [(section.text, shape(section.block)) for section in tree.sections]
+    return [(section.text, section.shares_last_line, shape(section.block)) for section in tree.sections]
