@@ -28,6 +28,7 @@ from splat_ls.runner.reported import ReportedViolation
 from splat_ls.runner.violations import latent_violations, violations
 from splat_ls.terraform.index.declaration import called_name, is_constant
 from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.required_version import old_version_requirement
 from splat_ls.terraform.module.variant import World
 from splat_ls.terraform.semantic.context import AttributeContext
 from splat_ls.terraform.semantic.splats import Splat
@@ -220,21 +221,26 @@ def _sparing_broken_cause(candidate: Candidate) -> Candidate:
 
 
 def _offered(fixes: Iterable[Fix], reported: ReportedViolation) -> Iterator[Fix]:
-    """Yields the fixes that can't reveal text from a tfvars file.
-
-    An automatic fix becomes `MANUAL` if the code only fails because a default or a tfvars value has the wrong shape,
-    since a caller may pass another. So does a fix in a broken attribute or a fragment, whose meaning is only a guess.
-    """
-    placed = reported.violation.context.placed
-    is_broken = placed.attribute.value is None or placed.is_fragment
+    """Yields the fixes that can't reveal text from a tfvars file. Some automatic fixes become `MANUAL`."""
     for fix in fixes:
         if not may_write(fix.original, fix.replacement, reported.violation.context.attribute):
             continue
         is_automatic = fix.is_safe or fix.applicability.is_opt_in
-        if is_automatic and (is_broken or reported.is_about_written_shape):
+        if is_automatic and _is_left_to_author(reported):
             yield replace(fix, applicability=Applicability.MANUAL)
         else:
             yield fix
+
+
+def _is_left_to_author(reported: ReportedViolation) -> bool:
+    """Returns whether no fix of a violation may be automatic."""
+    context = reported.violation.context
+    if reported.is_about_written_shape:
+        return True  # Only a default or a tfvars value has the wrong shape, and a caller may pass another.
+    if context.placed.attribute.value is None or context.placed.is_fragment:
+        return True  # The meaning of a broken attribute or a fragment is only a guess.
+    # Fixes use today's syntax, which would break a module for Terraform 0.11: `x.*.id` works there, but not `x[*].id`.
+    return old_version_requirement(context.module) is not None
 
 
 def _help_in_module(violation: Violation, rules: Sequence[Rule]) -> str | None:

@@ -47,7 +47,7 @@ ARGUMENTS: Final[Mapping[str, tuple[str, ...]]] = {
 """For each block type that declares something, the arguments that determine the declared value.
 
 `locals` lists none, because each of its attributes is a separate declaration.
-`terraform` lists none, because only its nested `required_providers` block is read.
+`terraform` lists none, because its `required_version` and each required provider are separate declarations.
 `module` omits the child's variables, whose names vary. `terraform/module/variant.py` reads them from the block.
 `input` and `triggers_replace` are for the built-in resource `terraform_data`, whose attributes return those values.
 """
@@ -67,11 +67,14 @@ LABELS: Final = {
 }
 """The number of labels of each block that declares something."""
 
+REQUIRED_VERSION: Final = "terraform.settings.required_version"
+"""The internal address of `required_version`. Expressions can't refer to it, because it has three names."""
+
 _NAMED_VALUES: Final = {"locals": "local", VALUES: VALUES}
 
 
 class Declaration(Record, eq=False, dict=True):
-    """A variable, local value, output, module call, resource, provider requirement or tfvars value."""
+    """A variable, local value, output, module call, resource, version requirement or tfvars value."""
 
     address: str
     path: str
@@ -227,11 +230,14 @@ def declarations(path: str, section: Section) -> Iterator[Declaration]:
 
 
 def _declaring_attributes(block: Block) -> Iterator[tuple[str, RelOffset, Attribute]]:
-    """Yields `(address, start, attribute)` for each local, tfvars value or required provider in a block."""
+    """Yields `(address, start, attribute)` for each local, tfvars value or version requirement in a block."""
     if root := _NAMED_VALUES.get(block.type):
         for start, attribute in block.attributes:
             yield f"{root}.{attribute.name}", start, attribute
     elif block.type == "terraform":
+        for start, attribute in block.attributes:
+            if attribute.name == "required_version":
+                yield REQUIRED_VERSION, start, attribute
         for providers in nested_blocks(block, "required_providers"):
             for start, attribute in providers.attributes:
                 yield provider_address(attribute.name), start, attribute

@@ -1,4 +1,4 @@
-"""Version constraints of modules and providers, such as `>= 1.2, < 2`.
+"""Version constraints of modules, providers and the engine, such as `>= 1.2, < 2`.
 
 Source: Terraform's manual, "Version Constraints".
 """
@@ -45,6 +45,22 @@ def allows_major(constraints: str, major: int) -> bool:
         if symbol in ("", "=", "~>", "<", "<=") and major > limit:
             return False
     return True
+
+
+def only_allows_below(constraints: str, limit: tuple[int, int, int]) -> bool:
+    """Returns whether the constraints rule out the version `limit` and every later version."""
+    for symbol, bound in _parse_constraints(constraints):
+        if bound is None:
+            continue
+        if symbol == "<" and bound.padded <= limit:
+            return True
+        if symbol in ("", "=", "<=") and bound.padded < limit:
+            return True
+        # `~>` only lets the last number grow: `~> 0.11.0` stays below 0.12, but `~> 0.11` doesn't.
+        fixed = bound.numbers[:-1]
+        if symbol == "~>" and fixed < limit[: len(fixed)]:
+            return True
+    return False
 
 
 class _Version(Record):

@@ -154,13 +154,17 @@ class Module:
             return None
         return declaration
 
+    def written(self, address: str) -> list[Declaration]:
+        """Returns all declarations of an address, in the order the engine reads them. Overrides aren't applied."""
+        self.record(address)
+        return self.database.sources.index.written(address)
+
     def is_replaced(self, placed: PlacedAttribute) -> bool:
         """Returns whether an override file replaces an attribute. If so, the engine never evaluates the attribute."""
         address = owner_address(placed)
         if address is None:
             return False
-        self.record(address)
-        return is_replaced(placed, self.database.sources.index.written(address))
+        return is_replaced(placed, self.written(address))
 
     def _has_count_as_variable(self, call: Declaration) -> bool:
         """Returns whether a call's `count` or `for_each` may be an ordinary argument, as before Terraform 0.13."""

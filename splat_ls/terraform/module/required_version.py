@@ -1,0 +1,32 @@
+"""Recognizes modules for Terraform 0.11, whose language has neither `[*]` nor `for`."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.hcl.syntax.nodes import literal_text
+from splat_ls.terraform.index.declaration import REQUIRED_VERSION, Declaration
+from splat_ls.terraform.index.file_names import is_override
+from splat_ls.terraform.index.versions import only_allows_below
+from splat_ls.terraform.module.module import Module
+
+OLD_MODULE: Final = "This module isn't fixed, because its `required_version` only allows Terraform 0.11 or older"
+_FIRST_MODERN_VERSION: Final = (0, 12, 0)
+
+
+def old_version_requirement(module: Module) -> Declaration | None:
+    """Returns a `required_version` that only allows Terraform 0.11 or older, or None if the module has none.
+
+    The engine must meet the constraints of every `terraform` block, so one such constraint is enough.
+    But an override file replaces all earlier constraints. Source: Terraform's manual, "Override Files".
+    """
+    requirements = module.written(REQUIRED_VERSION)
+    if requirements and is_override(requirements[-1].path):
+        requirements = requirements[-1:]
+    return next(filter(_is_old, requirements), None)
+
+
+def _is_old(requirement: Declaration) -> bool:
+    value = requirement.expression("value")
+    constraints = literal_text(value) if value else None
+    return constraints is not None and only_allows_below(constraints, _FIRST_MODERN_VERSION)

@@ -1,0 +1,88 @@
+"""No fix is automatic in a module for Terraform 0.11, which can't read `[*]`."""
+
+import json
+
+import pytest
+
+MAIN = """\
+resource "aws_instance" "a" {
+  count = 2
+}
+output "ids" {
+  value = "${join(",", [aws_instance.a.*.id])}"
+}
+"""
+WHY = "This module isn't fixed, because its `required_version` only allows Terraform 0.11 or older"
+
+
+def requiring(constraints):
+    return f'terraform {{\n  required_version = "{constraints}"\n}}\n'
+
+
+@pytest.mark.parametrize(
+    "constraints", ["~> 0.11.0", "0.11.14", "= 0.11.7", "< 0.12", ">= 0.10.3, < 0.12.0", "<= 0.11.15", "~> 0.9.11"]
+)
+@pytest.mark.parametrize("command", ["fix", "fix --unsafe", "fix main.tf"])
+def test_an_old_module_is_not_changed(splat_ls, constraints, command):
+    splat_ls.write({"versions.tf": requiring(constraints), "main.tf": MAIN})
+    assert splat_ls(command).status == 0
+    assert splat_ls.read("main.tf") == MAIN
+
+
+@pytest.mark.parametrize(
+    "constraints", [">= 0.11", "~> 0.11", "<= 0.12", "< 0.12.1", "~> 0.12.0", ">= 1.5, < 2", "!= 0.12.0", "latest", ""]
+)
+def test_a_module_that_allows_a_newer_version_is_fixed(splat_ls, constraints):
+    splat_ls.write({"versions.tf": requiring(constraints), "main.tf": MAIN})
+    assert splat_ls("fix").err == ""
+    assert "[*]" in splat_ls.read("main.tf")
+
+
+@pytest.mark.parametrize(
+    ("files", "is_fixed"),
+    [
+        ({"a.tf": requiring(">= 0.10"), "versions.tf": requiring("< 0.12")}, False),
+        ({"a.tf": requiring("< 0.12"), "versions.tf": requiring(">= 0.10")}, False),
+        ({"a_override.tf": requiring(">= 1.5"), "versions.tf": requiring("< 0.12")}, True),
+        ({"a_override.tf": requiring("< 0.12"), "versions.tf": requiring(">= 1.5")}, False),
+        ({"override.tf": "terraform {}\n", "versions.tf": requiring("< 0.12")}, False),
+        ({"versions.tf.json": '{"terraform": {"required_version": "< 0.12"}}'}, False),
+        ({"versions.tf": "terraform {\n  required_version = var.version\n}\n"}, True),
+    ],
+)
+def test_all_constraints_count_unless_an_override_file_replaces_them(splat_ls, files, is_fixed):
+    splat_ls.write({**files, "main.tf": MAIN})
+    ran = splat_ls("fix")
+    assert ("[*]" in splat_ls.read("main.tf")) is is_fixed
+    assert (WHY in ran.err) is not is_fixed
+
+
+def test_fix_says_why_once_for_each_module(splat_ls):
+    for folder in ("a", "b"):
+        splat_ls.write({f"{folder}/versions.tf": requiring("< 0.12"), f"{folder}/main.tf": MAIN})
+    splat_ls.write({"a/other.tf": "locals {\n  names = aws_instance.a.*.arn\n}\n", "clean/main.tf": requiring("0.9")})
+    ran = splat_ls("fix")
+    assert ran.err == f"warning: a/versions.tf:2: {WHY}\nwarning: b/versions.tf:2: {WHY}\n"
+    assert ran.out.endswith("Nothing was fixed.\n5 findings left.\n")
+
+
+def test_check_keeps_its_findings_but_promises_no_fix(splat_ls):
+    splat_ls.write({"versions.tf": requiring("< 0.12"), "main.tf": MAIN})
+    ran = splat_ls("check")
+    assert ran.status == 1
+    assert ran.out.endswith("2 findings in 1 file.\n")
+    findings = json.loads(splat_ls("check --format json").out)
+    assert {finding["fix"]["applicability"] for finding in findings} == {"displayonly"}
+
+
+def test_a_newer_module_below_an_old_one_is_fixed(splat_ls):
+    splat_ls.write({"versions.tf": requiring("< 0.12"), "main.tf": MAIN, "new/main.tf": MAIN})
+    splat_ls("fix")
+    assert splat_ls.read("main.tf") == MAIN
+    assert "[*]" in splat_ls.read("new/main.tf")
+
+
+def test_required_version_is_no_name_that_an_expression_can_read(splat_ls):
+    splat_ls.write({"versions.tf": requiring(">= 1.5")})
+    assert ">= 1.5" not in splat_ls("explain terraform.required_version").out
+    assert ">= 1.5" not in splat_ls("explain terraform.settings.required_version").out
