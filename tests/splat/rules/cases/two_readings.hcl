@@ -455,3 +455,33 @@ locals {
   b = join(",", local.a)
   c = flatten(concat(local.a, var.teams[*].users))
 }
+
+### A module's output in brackets is no real list of lists, so the brackets beside it are no fallback
+module "net" { source = "./net" }
+locals {
+  a = join(",", [element(concat([var.hosts[*].name], module.net.ids), 0)])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#>                              ^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `var.hosts[*].name` (without the brackets)
+}
+#- net/main.tf
+resource "terraform_data" "b" { count = 2 }
+output "ids" { value = [terraform_data.b[*].id] }
+
+### A real list of lists from a module keeps its fallback
+module "net" { source = "./net" }
+locals {
+  a = join(",", [coalescelist(module.net.rows, [["none"]])[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `coalescelist(module.net.rows, [["none"]])[0]` (without the brackets)
+}
+#- net/main.tf
+output "rows" { value = [["a", "b"], ["c", "d"]] }
+
+### A written list of lists with a fallback keeps its repair
+locals {
+  rows = [["a", "b"], ["c", "d"]]
+  a    = join(",", [for row in coalescelist(local.rows, [["none"]]) : row])
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
+#> unsafe: Use `flatten([for row in coalescelist(local.rows, [["none"]]) : row])`
+}
