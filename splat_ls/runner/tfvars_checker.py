@@ -101,7 +101,8 @@ def _findings(
             continue
         for violation in rule.check_tfvars(value):
             fixes = tuple(fix for fix in violation.fixes if isinstance(fix, Fix))
-            place = place_in_type(violation.context)
+            # Write a map's key as `[*]`, unlike in the message, because existing baselines and fingerprints have that.
+            place = place_in_type(violation.context, any_key="[*]")
             if isinstance(violation.subject, FailureSite):
                 # Let an ignore comment on an object's first line hide the object's `type-mismatch`, even if the finding
                 # underlines a misspelled required key further down. Earlier releases underlined the first line, so

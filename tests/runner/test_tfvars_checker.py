@@ -9,7 +9,7 @@ import pytest
 from tests.support.engine import binary
 from tests.support.tfvars_findings import MODULE, QUEUES, findings, underlined
 
-DROPPED = "`var.queues[*]` has no such attribute, so it's ignored"
+DROPPED = "`var.queues[…]` has no such attribute, so it's ignored"
 TYPO = "queues = { mail = { size = 1, encryptd = true } }\n"
 MISFIT = 'queues = { mail = { size = 1, readers = "post" } }\n'
 
@@ -17,13 +17,13 @@ MISFITS = [
     (
         "{ mail = { size = 1 }, bills = { szie = 9 } }",
         "szie",
-        "`var.queues[*]` lacks `size`, and this key looks like a typo",
+        "`var.queues[…]` lacks `size`, and this key looks like a typo",
     ),
-    ('{ mail = { size = 1, readers = "a" } }', '"a"', "`var.queues[*].readers` takes a list, not a string"),
-    ('{ mail = { size = "three" } }', '"three"', "`var.queues[*].size` takes a number, not a string"),
-    ("{ mail = { size = 1, alarms = [{ depth = 1 }, {}] } }", "{}", "`var.queues[*].alarms[*]` lacks `depth`"),
-    ("{\n  mail = {\n    encrypted = true\n  }\n}", "mail", "`var.queues[*]` lacks `size`"),
-    ("{ mail = { size = 1, alarms = [{\n}] } }", "{", "`var.queues[*].alarms[*]` lacks `depth`"),
+    ('{ mail = { size = 1, readers = "a" } }', '"a"', "`var.queues[…].readers` takes a list, not a string"),
+    ('{ mail = { size = "three" } }', '"three"', "`var.queues[…].size` takes a number, not a string"),
+    ("{ mail = { size = 1, alarms = [{ depth = 1 }, {}] } }", "{}", "`var.queues[…].alarms[*]` lacks `depth`"),
+    ("{\n  mail = {\n    encrypted = true\n  }\n}", "mail", "`var.queues[…]` lacks `size`"),
+    ("{ mail = { size = 1, alarms = [{\n}] } }", "{", "`var.queues[…].alarms[*]` lacks `depth`"),
     ("[\n  { size = 1 },\n]", "queues", "`var.queues` takes a map, not a list"),
     ("null", "null", "`var.queues` can't be null"),
 ]
@@ -104,7 +104,7 @@ def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
     os.close(writer)
     found = underlined(splat_ls, f"--var-file /dev/fd/{reader}")
     os.close(reader)
-    assert found == [("type", "With the piped file, `var.queues[*].readers` takes a list, not a string")]
+    assert found == [("type", "With the piped file, `var.queues[…].readers` takes a list, not a string")]
 
 
 @pytest.mark.parametrize(
@@ -190,3 +190,11 @@ def test_a_baseline_follows_the_file(splat_ls):
     assert stored("") == accepted
     splat_ls.write({"envs/dev.tfvars": "queues = {}"})
     assert stored("") == []
+
+
+def test_a_fingerprint_still_writes_the_key_of_a_map_as_a_splat(splat_ls):
+    variable = 'variable "teams" { type = map(object({ hosts = list(object({ ip = string, port = number })) })) }\n'
+    splat_ls.write({"main.tf": variable, "terraform.tfvars": 'teams = { web = { hosts = [{ ip = "a" }] } }\n'})
+    (issue,) = json.loads(splat_ls("check --format gitlab").out)
+    assert issue["description"] == "`var.teams[…].hosts[*]` lacks `port`"
+    assert issue["fingerprint"].startswith("9c348dcf40f7")  # As in version 0.9.2.

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.tfvars_findings import MODULE, findings, underlined
 
-LACKS_SIZE = "`var.queues[*]` lacks `size`"
+LACKS_SIZE = "`var.queues[…]` lacks `size`"
 TYPO = f"{LACKS_SIZE}, and this key looks like a typo"
 
 

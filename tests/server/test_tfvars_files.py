@@ -23,7 +23,7 @@ def test_each_action_removes_the_finding(tmp_path, name, text, key, titles):
     file = Editor(tmp_path).open(name, text, "terraform-vars")
     (finding,) = file.findings
     assert text[file.span(finding["range"])] == key
-    assert finding["message"] == "`var.services[*]` has no such attribute, so it's ignored: use `replicas`"
+    assert finding["message"] == "`var.services[…]` has no such attribute, so it's ignored: use `replicas`"
 
     actions = file.actions(text.index("replica"))
     assert [action["title"] for action in actions] == titles

@@ -12,6 +12,9 @@ from splat_ls.hcl.value.unify import unify
 from splat_ls.hcl.value.value import Value
 from splat_ls.lint.messages.phrases import as_code
 
+ANY_KEY: Final = "[…]"
+"""Stands for any key of a map in a message. `[*]` would mislead, because a splat doesn't iterate over a map."""
+
 _COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS, "map")
 
 
@@ -89,7 +92,7 @@ class Difference(Record):
 def innermost_difference(expected: Type, actual: Value) -> Difference | None:
     """Returns the innermost attribute that doesn't fit, or None if no attribute is at fault.
 
-    The attribute's path looks like `disks[*].size`. Its names come from `expected`, and keys and indexes become `[*]`.
+    The attribute's path looks like `disks[*].size`. Its names come from `expected`, and it has no keys or indexes.
     """
     found = None
     path = ""
@@ -99,13 +102,14 @@ def innermost_difference(expected: Type, actual: Value) -> Difference | None:
             break
         key, actual = misfit
         is_attribute = expected.attributes is not None
+        is_key = expected.kind is Kind.MAP
         expected = expected.member(key)
         if is_attribute:
             path += f".{key}"
             wanted, given = contrast(expected, actual)
             found = Difference(path.removeprefix("."), wanted, given) if wanted != given else None
         elif path:
-            path += "[*]"
+            path += ANY_KEY if is_key else "[*]"
     return found
 
 

@@ -46,3 +46,13 @@ variable "hosts" { type = list(object({ nics = list(object({ ip = list(string) }
 ### Secret keys stay out of the message at any depth
 locals { a = var.on ? { vm = { name = "a" } } : { vm = sensitive({ name = "b", hidden = [1] }) } }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
+
+### A map's key isn't written as a splat
+variable "site" { type = object({ teams = map(object({ hosts = list(object({ port = list(number) })) })) }) }
+module "app" {
+  source = "./app"
+  site   = var.site
+#>         ^^^^^^^^ error type-mismatch: `site` needs `teams[…].hosts[*].port` to be a number, not a list
+}
+#- app/main.tf
+variable "site" { type = object({ teams = map(object({ hosts = list(object({ port = number })) })) }) }
