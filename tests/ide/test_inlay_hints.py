@@ -43,6 +43,7 @@ def check_hints(marked, tfvars=()):
         'locals { a = "shop-${var.stage}"«= "shop-dev" | "shop-prod"» }',
         'locals { a = var.stage«= "dev" | "prod"» }',
         'locals { a = var.stage != ""«= true» }',
+        "locals { a = slice(var.hosts, 0, 0)«= []» }",
         'resource "a" "b" {\n  count = var.servers«= 0 | 2»\n  x = "web${count.index}"«= "web0" | "web1"»\n}',
         'resource "a" "b" { for_each = { (var.stage) = aws_vpc.main.id }«keys ["dev"] | ["prod"]» }',
         "locals { mere_default = var.disk.size }",

@@ -185,7 +185,7 @@ class Plans(Record, dict=True):
         """Returns the label for values that all environments share. `files` lists the tfvars files by environment."""
         if len(set(files)) == 1 and files[0]:
             return f"With {' and '.join(map(code_span, files[0]))}"
-        return "By default" if self.is_by_default else "Value"
+        return "By default" if self._variables and not self.reads_tfvars else "Value"
 
     @cached_property
     def _samples(self) -> Mapping[str, _Sample]:
