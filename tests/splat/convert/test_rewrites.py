@@ -58,6 +58,10 @@ def titles(marked):
             'Convert to `try(terraform_data.switch[0].id, "")` (a plan may know less)',
         ),
         ("var.untyped[$0*].size", "Convert to a `for` expression (if it's a list)"),
+        (
+            "var.untyped.$0*.a[0][*].b",
+            "Convert to a `for` expression (if it's a list and `var.untyped.*.a[0]` is a list)",
+        ),
         ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")` (a plan may know less)'),
         ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")` (a plan may know less)'),
         (
