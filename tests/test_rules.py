@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from inspect import cleandoc
 
 import pytest
 
@@ -17,15 +18,32 @@ from tests.support.modules import module_of
 
 each_rule = pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 
+# Code for the kinds of fixes that a rule's page lists, but its examples lack.
+MORE_EXAMPLES = {
+    "legacy-splat-index": """
+resource "terraform_data" "vpc" {}
+locals {
+  id = terraform_data.vpc.*.id[0]
+}
+""",
+}
+
+
+def closing_part(page: str) -> str:
+    """Returns the last paragraph of a rule's page. A list counts as a part of the paragraph that introduces it."""
+    *earlier, last = cleandoc(page).split("\n\n")
+    return f"{earlier[-1]}\n{last}" if last.startswith("- ") else last
+
 
 @each_rule
 def test_the_page_ends_with_what_fix_does(rule: Rule) -> None:
-    findings = [finding for _, finding in uses_of(files_of(rule.examples), rule) if finding.code == rule.code]
+    examples = rule.examples + MORE_EXAMPLES.get(rule.code, "")
+    findings = [finding for _, finding in uses_of(files_of(examples), rule) if finding.code == rule.code]
     applied = {finding.best_fix.is_safe for finding in findings if finding.best_fix}
-    last_paragraph = (rule.__doc__ or "").strip().rpartition("\n\n")[2]
-    assert ("`fix` changes nothing" in last_paragraph) is (not applied)
-    assert ("`fix --unsafe`" in last_paragraph) is (False in applied)
-    assert bool(re.search("`fix` (?!changes nothing)", last_paragraph)) is (True in applied)
+    closing = closing_part(rule.__doc__ or "")
+    assert ("`fix` changes nothing" in closing) is (not applied)
+    assert ("`fix --unsafe`" in closing) is (False in applied)
+    assert bool(re.search("`fix` (?!changes nothing)", closing)) is (True in applied)
 
 
 @pytest.mark.parametrize("rule", [rule for rule in RULES if not isinstance(rule, NameRule)], ids=lambda rule: rule.code)

@@ -12,19 +12,25 @@ class InvalidSyntax(SyntaxRule):
         [for host in var.hosts host.id]             # needs a `:` after var.hosts
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
-    In an object, list, call or loop body of several lines, the other lines are still checked, but never fixed for you.
-    Some code is easy to read, but the engines refuse it. It's reported too, and it's still checked and fixed:
+    If one line of a multi-line object, list, call or loop body is broken, the other lines are still checked.
+
+    The rule also reports blocks that Terraform and OpenTofu reject for their line breaks or labels:
 
         content { allow {} }                        # a block on one line can't contain another block
+        content { port = 80                         # a block that starts like this must end on the same line
+        ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
-    Editors show these errors once you stop typing, except in the files that they leave to terraform-ls or tofu-ls.
+    splat-ls can read such a block anyway, so it still checks and fixes the code inside.
 
-    If a broken line has a splat, `check` also names it on standard error, and always exits with 2.
+    A syntax error makes `check` exit with 1, like any other finding. If the unreadable code contains `.*` or `[*]`, a
+    splat went unchecked. `check` then says so on standard error and exits with 2, even if you ignore this rule.
+
+    Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 
-    `fix` changes nothing in the broken code, and prints a warning.
+    `fix` changes nothing in an expression that has a syntax error, not even its other lines. It only prints a warning.
     """
 
     code = "syntax-error"

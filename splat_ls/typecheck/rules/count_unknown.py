@@ -24,8 +24,10 @@ class CountUnknown(ExpressionRule):
 
         count = length(aws_instance.web)
 
-    A module's argument is reported, too, if it makes a `count` in the module unknown. An example is
-    `vpc_id = aws_vpc.main.id`, if that `count` tests `var.vpc_id != ""`. OpenTofu's `enabled` is checked like `count`.
+    The rule also reports a module's argument that makes a `count` inside that module unknown. For example, it reports
+    `vpc_id = aws_vpc.main.id` if the module has `count = var.vpc_id != "" ? 1 : 0`.
+
+    OpenTofu's `enabled` is checked like `count`.
 
     `fix` changes nothing, even with `--unsafe`.
     """

@@ -19,9 +19,10 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    Override files don't count, nor does a `.tofu` file that replaces a `.tf` file. Different files are only compared in
-    a folder that has a `terraform` block. Other folders often hold unrelated snippets.
-    A duplicate within one file is an error.
+    A duplicate within one file is an error, and one in another file is a warning. Files are only compared with each
+    other if their folder has a `terraform` block, because other folders often hold unrelated snippets.
+
+    An override file may repeat a name, and so may a `.tofu` file that replaces a `.tf` file.
 
     `fix` changes nothing, even with `--unsafe`.
     """

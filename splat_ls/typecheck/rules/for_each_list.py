@@ -31,7 +31,10 @@ class ForEachList(ExpressionRule):
         for_each = toset(var.names)
         for_each = { for i, o in aws_instance.web : i => o.id }
 
-    `fix --unsafe` adds `toset` around a list of strings, or `flatten` inside `toset`.
+    `fix --unsafe` makes these changes, but never builds a map, because you have to choose its keys:
+
+    - It converts a list of strings to a set: `var.names` becomes `toset(var.names)`.
+    - It flattens a list of lists inside `toset`: `toset(var.hosts[*].ips)` becomes `toset(flatten(var.hosts[*].ips))`.
     """
 
     code = "for-each-list"
