@@ -73,7 +73,7 @@ class InlayHints:
     def pause(self) -> None:
         """Stops computing hints after an edit, so that the findings are ready sooner."""
         self._is_paused = True
-        self._scheduler.start(iter(()))
+        self._scheduler.stop()
 
     def resume(self) -> None:
         """Continues computing hints. It's called once the findings of the open files are published."""

@@ -77,4 +77,20 @@ attach("terraform-ls")
 passes("the user's settings win", function()
   return is_alone() and #vim.diagnostic.get(0, { severity = vim.diagnostic.severity.ERROR }) == 0
 end)
+
+-- Outside a repository, the server has no workspace folder.
+local folder = vim.fn.tempname()
+vim.fn.mkdir(folder .. "/below", "p")
+for index, name in ipairs({ "open.tf", "closed.tf", "below/main.tf" }) do
+  vim.fn.writefile({ ("locals { ids%d = var.hosts.*.id }"):format(index) }, vim.fs.joinpath(folder, name))
+end
+vim.cmd.edit(folder .. "/open.tf")
+passes("findings outside a repository", function() return has("legacy-splat") end)
+vim.cmd.LspSplatLsFixWorkspace()
+vim.cmd("silent wall")
+local function is_fixed(name) return vim.fn.readfile(vim.fs.joinpath(folder, name))[1]:find("[*]", 1, true) ~= nil end
+passes("the workspace command fixes the open file's module, and nothing below it", function()
+  return is_fixed("open.tf") and is_fixed("closed.tf") and not is_fixed("below/main.tf")
+end)
+passes("it says how many files it has changed", function() return vim.fn.execute("messages"):find("Fixed 2 files") ~= nil end)
 vim.cmd("qall!")

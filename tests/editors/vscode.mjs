@@ -230,6 +230,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await squiggle(page, "info").waitFor();
   await run("Fix All in Workspace");
   await allAreEdited();
+  await page.locator(".notifications-toasts", { hasText: "files. Save them to keep the changes." }).waitFor();
   await page.screenshot({ path: path.join(pictures, "workspace.png") });
   await saveAndCompare("[*]");
   step("fix all in the workspace, in open and closed files");

@@ -53,7 +53,10 @@ async def test_the_rest_of_the_workspace_is_fixed(tmp_path):
     editor = Editor(tmp_path)
     await editor.run("splat-ls.fixAllInWorkspace")
     assert len(editor.edits[0]["changes"]) == 2
-    assert editor.messages == [f"splat-ls: {tmp_path / 'a/main.tf'}:3: {REASON}"]
+    assert editor.messages == [
+        f"splat-ls: {tmp_path / 'a/main.tf'}:3: {REASON}",
+        "splat-ls: Fixed 2 files. Save them to keep the changes.",
+    ]
 
 
 async def test_a_splat_after_the_crash_is_fixed(tmp_path):

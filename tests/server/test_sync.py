@@ -55,7 +55,10 @@ async def test_no_feature_edits_a_file_that_is_out_of_step(editor, file, tmp_pat
     await editor.run("splat-ls.fixAllInWorkspace")
     assert list(editor.edits[0]["changes"]) == [(tmp_path / "other/main.tf").as_uri()]
     reason = "the server may have missed a change. Save the file again, or reopen it"
-    assert editor.messages == [f"splat-ls: Fixes are off for {tmp_path / 'main.tf'}, because {reason}."]
+    assert editor.messages == [
+        f"splat-ls: Fixes are off for {tmp_path / 'main.tf'}, because {reason}.",
+        "splat-ls: Fixed 1 file. Save it to keep the changes.",
+    ]
 
 
 def test_references_are_updated_in_all_files_or_in_none(editor):

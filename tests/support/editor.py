@@ -25,7 +25,8 @@ class Editor:
 
     `folders` are the workspace folders with their own settings; without any, it's `root`. `workspace_edit` is what the
     editor can do with edits of several files, and `edits` has those that it was asked to make. `watches`: whether it
-    can say which files change on the disk. `text_document` overrides capabilities.
+    can say which files change on the disk. `text_document` and `workspace` override capabilities.
+    `has_root`: whether it has a workspace folder at all.
 
     `findings` are the last ones of each file, by URI, and `checked` the version that they're for. `published` has the
     names of files in the order in which their findings came.
@@ -45,7 +46,9 @@ class Editor:
         poll_seconds: float | None = None,
         applies_edits: bool = True,
         refreshes_hints: bool = True,
+        has_root: bool = True,
         text_document: Mapping[str, Json] = MappingProxyType({}),
+        workspace: Mapping[str, Json] = MappingProxyType({}),
     ) -> None:
         self.root = root
         self.encoding = encoding
@@ -61,15 +64,16 @@ class Editor:
         self.hint_refreshes = 0
         self._request_ids = count()
         self._answers: dict[int, Json] = {}
-        self._folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
+        self.folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
         self._heard = asyncio.Event()
         self._connection = Connection(self._receive, poll_seconds)
-        workspace = {
+        in_workspace = {
             "applyEdit": applies_edits,
             "configuration": True,
             "didChangeWatchedFiles": {"dynamicRegistration": watches},
             "inlayHint": {"refreshSupport": refreshes_hints},
             "workspaceEdit": workspace_edit,
+            **workspace,
         }
         capabilities = {
             "general": {"positionEncodings": [encoding]},
@@ -79,12 +83,12 @@ class Editor:
                 "publishDiagnostics": {"relatedInformation": True},
                 **text_document,
             },
-            "workspace": workspace,
+            "workspace": in_workspace,
         }
         opened = [{"uri": (root / name).as_uri(), "name": name} for name in folders] or None
         params = {
             "processId": None,
-            "rootUri": root.as_uri(),
+            "rootUri": root.as_uri() if has_root else None,
             "workspaceFolders": opened,
             "capabilities": capabilities,
         }
@@ -159,7 +163,7 @@ class Editor:
                 self.messages.append(params["message"])
                 self.message_types.append(params["type"])
             case "workspace/configuration":
-                answers = [self._folders.get(item.get("scopeUri"), self.settings) for item in params["items"]]
+                answers = [self.folders.get(item.get("scopeUri"), self.settings) for item in params["items"]]
                 self._send({"id": message["id"], "result": answers})
             case "client/registerCapability":
                 self.registered += [each["method"] for each in params["registrations"]]
