@@ -94,7 +94,10 @@ class Suppressions:
         return lines
 
     def mistakes(self) -> Iterator[tuple[Offset, str]]:
-        """Yields `(offset, message)` for each unknown command or rule code in a comment."""
+        """Yields `(offset, message)` for each unknown command or rule code in a comment.
+
+        A comment can only name rules, not groups. So `ignore[splat]` hides nothing, and `splat` is reported as unknown.
+        """
         for mark in self._marks:
             if mark["tflint"] is not None or mark["word"] in _COMMANDS:
                 continue

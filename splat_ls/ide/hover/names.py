@@ -81,7 +81,11 @@ def _explain_reference(context: NodeContext, reference: Traversal) -> Explanatio
 
 
 def _explain_iterator(context: NodeContext, reference: Traversal, for_each: NodeContext) -> Explanation:
-    """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block."""
+    """Explains `each.key` and `each.value.zone`, and the same for the iterator of a `dynamic` block.
+
+    `each.key` lists the instances' keys if they're known. Otherwise, a sentence says how the keys are built.
+    For example: "The key: `o.name`, for each element of `var.hosts`".
+    """
     is_key = step_name(reference.steps[0]) == "key"
     is_set = for_each.value().type.kind is Kind.SET  # In a set, `each.value` equals `each.key`.
     is_instance = repetition_of(for_each.placed) is Repetition.FOR_EACH

@@ -262,7 +262,14 @@ def _in_module(context: NodeContext, module: Module) -> NodeContext:
 
 
 def _sample(planned: NodeContext, budget: int) -> _Sample:
-    """Evaluates a node in the instances and iterations of one plan, until the budget is spent."""
+    """Evaluates a node in the instances and iterations of one plan, until the budget is spent.
+
+    A row's keys name the instance, then the iterations, outermost first.
+    Keys that the node doesn't depend on are left out, so `upper(k)` gets one row for each `k`, not for each instance.
+
+    The sample is empty if the plan switches the node's block off, because the engine never evaluates the node then.
+    For example, with `count = var.on ? 1 : 0` and `on` false by default, `upper(var.name)` in that block has no value.
+    """
     read = loops_read(planned)
     instances = instances_read(planned.module, planned.placed, read.code)
     if planned.attribute.reach is Tristate.NO or not instances:

@@ -165,6 +165,9 @@ def _as_written(plans: Plans) -> Planned | None:
     """Returns the values of the resource argument that a splat reads, if the splat's value isn't fully known.
 
     For `aws_subnet.private[*].cidr_block`, these are the values of `cidr_block = …` in `aws_subnet.private`.
+
+    These values are only displayed. No finding or conversion may rely on them, because a provider can change them.
+    For example, a provider may store a name in lower case.
     """
     argument = _splatted_argument(plans.context)
     if argument is None or all(value.is_wholly_known for value in plans.values):

@@ -50,7 +50,12 @@ class Narrowing(Enum):
 
 
 def must_keep_star(splat: Splat) -> bool:
-    """Returns whether writing `x.*.a[0]` as `x[0].a` could change the order of an apply, or make the code invalid."""
+    """Returns whether writing `x.*.a[0]` as `x[0].a` could change the order of an apply, or make the code invalid.
+
+    If so, a fix writes `(x[*].a)[0]`.
+    A computed index never needs those parentheses, because `x[count.index].a` still waits for every instance.
+    A resource with a single instance needs them if `a` isn't a known attribute, because `x[0].a` might be invalid.
+    """
     site = splat.site
     address_end = address_length(splat.context, site.traversal)
     if not address_end or site.outer or not _is_literal_index(site.rest[0]):

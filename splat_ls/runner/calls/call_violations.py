@@ -35,6 +35,9 @@ The result is one finding:
 With `default = false`, `web` also fails without the call, and gets a finding in web/main.tf. Step 2 then returns the
 cause of that finding. The call is still reported, because `web` may not be among the checked files. But the two
 findings share their cause, so an ignore comment at `output "id"` hides both.
+
+The child module's settings don't hide a finding at a call, because the finding is in the caller's file.
+For example, `rules.fails-by-default = "off"` in web/.splat-ls.toml only hides the finding in web/main.tf.
 """
 
 from __future__ import annotations

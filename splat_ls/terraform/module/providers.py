@@ -48,6 +48,8 @@ def provider_setting(module: Module, address: str) -> Value:
 def _schema(module: Module, resource: Block) -> Value:
     resource_type = resource.labels[0]
     table = provider_name(resource_type)
+    # A resource's `provider` argument decides whose source and version constraints apply.
+    # For example, with `provider = google-beta`, the constraints of `google-beta` apply, not those of `google`.
     local_name = _local_name(resource)
     required = provider_setting(module, provider_address(local_name))
     source = _text(required.member("source")) or local_name
@@ -78,6 +80,7 @@ def _schema(module: Module, resource: Block) -> Value:
     if not allowed:
         # The module requires an old major version that the table doesn't cover. That version may have attributes that
         # the table lacks. So don't mark the schema as complete with `_trusted`.
+        # The types in the table's newest version are still used, so `upper(aws_instance.a.tags)` is reported.
         return _loosened(schema)
     if major < newest:
         # Don't distinguish lists from sets, because the table only describes one release of each major version.
