@@ -18,16 +18,6 @@ from tests.support.modules import module_of
 
 each_rule = pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
 
-# Code for the kinds of fixes that a rule's page lists, but its examples lack.
-MORE_EXAMPLES = {
-    "legacy-splat-index": """
-resource "terraform_data" "vpc" {}
-locals {
-  id = terraform_data.vpc.*.id[0]
-}
-""",
-}
-
 
 def closing_part(page: str) -> str:
     """Returns the last paragraph of a rule's page. A list counts as a part of the paragraph that introduces it."""
@@ -37,8 +27,7 @@ def closing_part(page: str) -> str:
 
 @each_rule
 def test_the_page_ends_with_what_fix_does(rule: Rule) -> None:
-    examples = rule.examples + MORE_EXAMPLES.get(rule.code, "")
-    findings = [finding for _, finding in uses_of(files_of(examples), rule) if finding.code == rule.code]
+    findings = [finding for _, finding in uses_of(files_of(rule.examples), rule) if finding.code == rule.code]
     applied = {finding.best_fix.is_safe for finding in findings if finding.best_fix}
     closing = closing_part(rule.__doc__ or "")
     assert ("`fix` changes nothing" in closing) is (not applied)

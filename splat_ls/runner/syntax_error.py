@@ -21,7 +21,8 @@ class InvalidSyntax(SyntaxRule):
         ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
-    splat-ls can read such a block anyway, so it still checks and fixes the code inside.
+    splat-ls can read such a block anyway, so it still checks and fixes the code inside. The same goes for a block that
+    sets an argument twice, which is also a syntax error.
 
     A syntax error makes `check` exit with 1, like any other finding. If the unreadable code contains `.*` or `[*]`, a
     splat went unchecked. `check` then says so on standard error and exits with 2, even if you ignore this rule.
