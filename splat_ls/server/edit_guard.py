@@ -2,6 +2,7 @@
 
 An edit is a range and a new text. If the editor has another text than the server, or counts positions differently,
 the edit lands in the wrong place. Nobody reviews the edits of a save, so any doubt stops all edits of a file.
+A completion is an edit too, so a file that gets no edits also gets no completions.
 
 No other file may build a `types.TextEdit`, which `tests/test_layers.py` checks.
 """
