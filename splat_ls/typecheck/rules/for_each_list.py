@@ -33,8 +33,8 @@ class ForEachList(ExpressionRule):
 
     `fix --unsafe` makes these changes, but never builds a map, because you have to choose its keys:
 
-    - It converts a list of strings to a set: `var.names` becomes `toset(var.names)`.
-    - It flattens a list of lists inside `toset`: `toset(var.hosts[*].ips)` becomes `toset(flatten(var.hosts[*].ips))`.
+    - Converts a list of strings to a set: `var.names` becomes `toset(var.names)`.
+    - Flattens a list of lists inside `toset`: `toset(var.hosts[*].ips)` becomes `toset(flatten(var.hosts[*].ips))`.
     """
 
     code = "for-each-list"
