@@ -14,7 +14,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
+from itertools import count
 from typing import Final, TypeAlias
 
 from lsprotocol import types
@@ -44,6 +44,8 @@ class ClientSettings:
         self._pushed: _Table | None = None
         self._global_answer: _Table = {}
         self._folder_answers: dict[str, _Table] = {}  # By `_folder_key`.
+        self._request_numbers = count()
+        self._last_answered = 0
 
     @property
     def roots(self) -> tuple[str, ...]:
@@ -68,13 +70,15 @@ class ClientSettings:
             self._server.client_register_capability(types.RegistrationParams([registration]))
 
     def did_change_configuration(self, params: types.DidChangeConfigurationParams) -> None:
-        self._pushed = None
-        if isinstance(params.settings, dict) and _SECTION in params.settings:
-            self._pushed = merged(params.settings[_SECTION])
+        sections = params.settings if isinstance(params.settings, dict) else {}
+        if sections and _SECTION not in sections and not self._can_ask:
+            return  # The push is about another tool, and this client couldn't tell us our settings again.
+        self._pushed = merged(sections[_SECTION]) if _SECTION in sections else None
         # Without a push, wait for the answers if there will be any. The old answers would make the findings flicker.
         if self._pushed is not None or not self._can_ask:
             self._on_change()
         # Ask even after a push, because a folder's own settings may have changed too.
+        # The push stays in force, because some clients answer with the settings from before their push.
         self._ask(may_end_push=False)
 
     def did_change_workspace_folders(self, params: types.DidChangeWorkspaceFoldersParams) -> None:
@@ -99,22 +103,27 @@ class ClientSettings:
 
     def _ask(self, *, may_end_push: bool) -> None:
         """Requests the global settings, and those of each workspace folder."""
-        if self._can_ask:
-            scopes = (None, *self._folder_uris.values())
-            items = [types.ConfigurationItem(scope_uri=uri, section=_SECTION) for uri in scopes]
-            receive = partial(self._receive, tuple(self._folder_uris), may_end_push=may_end_push)
-            self._server.workspace_configuration(types.ConfigurationParams(items), receive)
+        if not self._can_ask:
+            return
+        number = next(self._request_numbers)
+        folder_keys = tuple(self._folder_uris)
 
-    def _receive(self, folder_keys: Sequence[str], answers: Sequence[object] | None, *, may_end_push: bool) -> None:
-        """Stores the global answer, which comes first, and the answers for the folders in `folder_keys`."""
-        global_answer, *folder_answers = map(merged, answers or [None])
-        # Let a new global answer end a push, because the answer is the later word.
-        # For example, a client may push `{}` while it starts, and then answer the first request with the real settings.
-        if may_end_push and global_answer != self._global_answer:
-            self._pushed = None
-        self._global_answer = global_answer
-        self._folder_answers = dict(zip(folder_keys, folder_answers, strict=False))
-        self._on_change()
+        def receive(answers: Sequence[object] | None) -> None:
+            if number < self._last_answered:
+                return  # The client has already answered a newer request.
+            self._last_answered = number
+            global_answer, *folder_answers = map(merged, answers or [None])
+            # Let the answers replace a push, unless the client only ever answers with nothing.
+            # For example, a client may push `{}` while it starts, and then answer with its real settings.
+            if may_end_push and (global_answer or self._global_answer):
+                self._pushed = None
+            self._global_answer = global_answer
+            self._folder_answers = dict(zip(folder_keys, folder_answers, strict=False))
+            self._on_change()
+
+        scopes = (None, *self._folder_uris.values())
+        items = [types.ConfigurationItem(scope_uri=uri, section=_SECTION) for uri in scopes]
+        self._server.workspace_configuration(types.ConfigurationParams(items), receive)
 
 
 def _folder_key(uri: str) -> str:

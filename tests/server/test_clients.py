@@ -1,6 +1,5 @@
 """The server works with any client that follows LSP, however it reports its folders and settings."""
 
-import asyncio
 import json
 import os
 import sys
@@ -62,6 +61,13 @@ async def test_without_a_folder_ignored_and_excluded_files_are_still_skipped(two
     editor = Editor(two_modules, has_root=False)
     editor.open("a/main.tf", OLD)
     assert await fixed_files(editor) == ["a/main.tf"]
+
+
+async def test_without_a_folder_the_editor_can_still_exclude_files(two_modules):
+    write(two_modules, {"a/other.tf": OLD.replace("x =", "y =")})
+    editor = Editor(two_modules, settings=EXCLUDED, has_root=False)
+    editor.open("a/variables.tf", "")
+    assert await fixed_files(editor) == ["a/other.tf"]
 
 
 async def test_with_a_folder_the_neighbors_of_an_open_file_outside_it_stay(two_modules):
@@ -157,13 +163,40 @@ def test_a_push_counts_in_each_folder_unless_the_folder_has_its_own_value(tmp_pa
     assert list(map(severities, files)) == [[1], [1], [4]]
 
 
-@pytest.mark.parametrize("answer", [None, {}, HINT], ids=["null", "empty", "outdated"])
-def test_an_unchanged_answer_does_not_replace_a_push(tmp_path, answer):
+@pytest.mark.parametrize("answer", [None, {}])
+def test_an_empty_answer_does_not_replace_a_push(tmp_path, answer):
     editor = Editor(tmp_path, settings=answer)
     file = editor.open("main.tf", OLD)
     push(editor, ERROR)
-    assert severities(file) == [1]
     change_folders(editor, added=[(tmp_path / "other").as_uri()])
+    assert severities(file) == [1]
+
+
+def test_the_outdated_answer_that_follows_a_push_does_not_replace_it(tmp_path):
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", OLD)
+    editor.settings = HINT
+    push(editor, ERROR)
+    assert severities(file) == [1]
+
+
+def test_a_late_answer_does_not_replace_a_newer_one(tmp_path):
+    editor = Editor(tmp_path, settings=HINT)
+    file = editor.open("main.tf", OLD)
+    editor.held_answers = []
+    editor.tell("workspace/didChangeConfiguration", {"settings": None})
+    editor.settings = ERROR
+    editor.tell("workspace/didChangeConfiguration", {"settings": None})
+    for answer in reversed(editor.held_answers):
+        editor.send_text(json.dumps({"jsonrpc": "2.0", **answer}))
+    assert severities(file) == [1]
+
+
+def test_a_push_for_another_tool_keeps_the_settings_of_a_client_that_cannot_answer(tmp_path):
+    editor = Editor(tmp_path, workspace={"configuration": False})
+    file = editor.open("main.tf", OLD)
+    push(editor, ERROR)
+    editor.tell("workspace/didChangeConfiguration", {"settings": {"python": {"version": 3}}})
     assert severities(file) == [1]
 
 
@@ -207,7 +240,7 @@ async def test_nothing_is_published_after_shutdown(tmp_path):
     write(tmp_path, {"other.tf": ""})
     editors = [Editor(tmp_path, options={"diagnostics.delay": 10}, poll_seconds=0.01) for _ in range(2)]
     for editor in editors:
-        (await opened(editor, "")).edit((0, 0, OLD))
+        (await opened(editor, OLD.replace(".*.a", ""))).replace("var.m", "var.m.*.a")
         if editor is editors[0]:
             await editor.answer(editor.request("shutdown", None))
             editor.published.clear()
@@ -215,5 +248,4 @@ async def test_nothing_is_published_after_shutdown(tmp_path):
     await running.until(lambda: running.codes("main.tf") == ["legacy-splat"])
     write(tmp_path, {"other.tf": OLD.replace("x =", "y =")})
     await running.until(lambda: running.codes("other.tf") == ["legacy-splat"])
-    await asyncio.sleep(0)
     assert stopped.published == []

@@ -62,6 +62,8 @@ class Editor:
         self.edits: list[Json] = []
         self.edit_result: Json = {"applied": True}
         self.hint_refreshes = 0
+        self.held_answers: list[Json] | None = None
+        """If this is a list, the answers to requests for settings are put there instead of being sent."""
         self._request_ids = count()
         self._answers: dict[int, Json] = {}
         self.folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
@@ -164,7 +166,8 @@ class Editor:
                 self.message_types.append(params["type"])
             case "workspace/configuration":
                 answers = [self.folders.get(item.get("scopeUri"), self.settings) for item in params["items"]]
-                self._send({"id": message["id"], "result": answers})
+                send = self._send if self.held_answers is None else self.held_answers.append
+                send({"id": message["id"], "result": answers})
             case "client/registerCapability":
                 self.registered += [each["method"] for each in params["registrations"]]
                 self._send({"id": message["id"], "result": None})
