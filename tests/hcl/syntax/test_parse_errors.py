@@ -67,6 +67,8 @@ def in_locals(value):
         ("a $0{$0 b = 1\n  c = 2 }\n", CONTINUED),
         ("a $0{$0 b = <<END\nc\nEND\n}\n", CONTINUED),
         ("a { b = 1$0,$0 c = 2 }\n", "Unexpected `,`"),
+        ("a { b =$0$0\n}\n", "The expression is incomplete, expected a value"),
+        ("a {\n  b {\n    c = 1 $0}$0}\n", "Expected a line break before this `}`"),
         ("a {\n$0}$0 b {\n}\n", AFTER_BLOCK),
         ("a {\n$0}$0b {\n}\n", AFTER_BLOCK),
         ("a {$0}$0 /* b */ c {}\n", AFTER_BLOCK),
