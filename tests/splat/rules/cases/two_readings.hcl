@@ -485,3 +485,13 @@ locals {
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list of strings, not a list of lists
 #> unsafe: Use `flatten([for row in coalescelist(local.rows, [["none"]]) : row])`
 }
+
+### A module's loop over a single instance is a real list of lists
+module "net" { source = "./net" }
+locals {
+  a = join(",", [coalescelist(module.net.rows, [["none"]])[0]])
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+}
+#- net/main.tf
+resource "terraform_data" "b" { count = 1 }
+output "rows" { value = [for o in terraform_data.b : [o.id, "x"]] }
