@@ -62,3 +62,16 @@ def test_a_long_value_takes_100_lines(splat_ls):
     splat_ls.write({"main.tf": MODULE})
     _, _, *value = splat_ls("explain 'range(var.size * 500)'").out.splitlines()
     assert len(value) == 100
+
+
+def test_the_heading_of_written_values_omits_by_default_in_a_module_with_environments(splat_ls):
+    module = """
+variable "stage" {}
+variable "network" { default = "10.0.0.0/16" }
+resource "aws_subnet" "a" {
+  count      = 2
+  cidr_block = cidrsubnet(var.network, 8, count.index)
+}
+"""
+    splat_ls.write({"main.tf": module, "dev.tfvars": 'stage = "dev"', "prod.tfvars": 'stage = "prod"'})
+    assert "\nAs written in each instance:\n" in splat_ls("explain aws_subnet.a[*].cidr_block").out
