@@ -134,7 +134,7 @@ class Suppressions:
             return None
         if is_for_file:
             return _Comment(mark.start(), None, codes)
-        # A comment that stands alone reaches past the other comments below it, to the next line of code.
+        # A comment that stands alone reaches past the other ignore comments below it, to the next line of code.
         # The comments' own lines count too, because code can follow on them: `/* old */ a = x.*.id`.
         first = self._document.line_at(mark.start())
         last = first
