@@ -489,8 +489,10 @@ locals {
 ### A module's loop over a single instance is a real list of lists
 module "net" { source = "./net" }
 locals {
-  a = join(",", [coalescelist(module.net.rows, [["none"]])[0]])
-#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+  rows = var.on ? module.net.rows : [["none"]]
+  a    = join(",", [local.rows[0]])
+#>                 ^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `local.rows[0]` (without the brackets)
 }
 #- net/main.tf
 resource "terraform_data" "b" { count = 1 }
