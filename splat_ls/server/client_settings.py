@@ -78,7 +78,6 @@ class ClientSettings:
         if self._pushed is not None or not self._can_ask:
             self._on_change()
         # Ask even after a push, because a folder's own settings may have changed too.
-        # The push stays in force, because some clients answer with the settings from before their push.
         self._ask(may_end_push=False)
 
     def did_change_workspace_folders(self, params: types.DidChangeWorkspaceFoldersParams) -> None:
@@ -102,7 +101,10 @@ class ClientSettings:
         return bool(capability(self._server.client_capabilities, "workspace.configuration"))
 
     def _ask(self, *, may_end_push: bool) -> None:
-        """Requests the global settings, and those of each workspace folder."""
+        """Requests the global settings, and those of each workspace folder.
+
+        `may_end_push` is false for the request that follows a push, because the answers may be older than that push.
+        """
         if not self._can_ask:
             return
         number = next(self._request_numbers)
@@ -113,9 +115,9 @@ class ClientSettings:
                 return  # The client has already answered a newer request.
             self._last_answered = number
             global_answer, *folder_answers = map(merged, answers or [None])
-            # Let the answers replace a push, unless the client only ever answers with nothing.
-            # For example, a client may push `{}` while it starts, and then answer with its real settings.
-            if may_end_push and (global_answer or self._global_answer):
+            # Drop a push if the global answer has changed, because that answer is then newer than the push.
+            # Drop an empty push too. For example, a client may push `{}`, but answer with its real settings.
+            if may_end_push and (global_answer != self._global_answer or not self._pushed):
                 self._pushed = None
             self._global_answer = global_answer
             self._folder_answers = dict(zip(folder_keys, folder_answers, strict=False))

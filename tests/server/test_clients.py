@@ -63,10 +63,11 @@ async def test_without_a_folder_ignored_and_excluded_files_are_still_skipped(two
     assert await fixed_files(editor) == ["a/main.tf"]
 
 
-async def test_without_a_folder_the_editor_can_still_exclude_files(two_modules):
-    write(two_modules, {"a/other.tf": OLD.replace("x =", "y =")})
-    editor = Editor(two_modules, settings=EXCLUDED, has_root=False)
+async def test_without_a_folder_the_editor_can_still_exclude_files_and_folders(two_modules):
+    write(two_modules, {"a/other.tf": OLD.replace("x =", "y ="), "vendor/c/other.tf": OLD})
+    editor = Editor(two_modules, settings={"exclude": ["main.tf", "vendor"]}, has_root=False)
     editor.open("a/variables.tf", "")
+    editor.open("vendor/c/variables.tf", "")
     assert await fixed_files(editor) == ["a/other.tf"]
 
 
@@ -163,8 +164,8 @@ def test_a_push_counts_in_each_folder_unless_the_folder_has_its_own_value(tmp_pa
     assert list(map(severities, files)) == [[1], [1], [4]]
 
 
-@pytest.mark.parametrize("answer", [None, {}])
-def test_an_empty_answer_does_not_replace_a_push(tmp_path, answer):
+@pytest.mark.parametrize("answer", [None, {}, HINT], ids=["null", "empty", "outdated"])
+def test_an_unchanged_answer_does_not_replace_a_push(tmp_path, answer):
     editor = Editor(tmp_path, settings=answer)
     file = editor.open("main.tf", OLD)
     push(editor, ERROR)
@@ -198,6 +199,14 @@ def test_a_push_for_another_tool_keeps_the_settings_of_a_client_that_cannot_answ
     push(editor, ERROR)
     editor.tell("workspace/didChangeConfiguration", {"settings": {"python": {"version": 3}}})
     assert severities(file) == [1]
+
+
+def test_a_later_answer_replaces_an_empty_push(tmp_path):
+    editor = Editor(tmp_path, settings=HINT)
+    file = editor.open("main.tf", OLD)
+    push(editor, {})
+    change_folders(editor, added=[(tmp_path / "other").as_uri()])
+    assert severities(file) == [4]
 
 
 def test_a_later_answer_with_new_settings_replaces_a_push(tmp_path):
