@@ -24,14 +24,14 @@ class InvalidSyntax(SyntaxRule):
     splat-ls can read such a block anyway, so it still checks and fixes the code inside. The same goes for a block that
     sets an argument twice, which is also a syntax error.
 
-    A syntax error makes `check` exit with 1, like any other finding. If the unreadable code contains `.*` or `[*]`, a
-    splat went unchecked. `check` then says so on standard error and exits with 2, even if you ignore this rule.
+    A syntax error usually makes `check` exit with 1, like any other finding. But if the error keeps splat-ls from
+    reading a splat, `check` exits with 2, even if you ignore this rule.
 
     Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 
-    `fix` changes nothing in an expression that has a syntax error, not even its other lines. It only prints a warning.
+    `fix` changes nothing in an expression that it can't parse, not even its other lines. It only prints a warning.
     """
 
     code = "syntax-error"
