@@ -31,7 +31,7 @@ class InvalidSyntax(SyntaxRule):
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
 
-    `fix` changes nothing in an expression that it can't parse, not even its other lines. It only prints a warning.
+    `fix` changes nothing in an expression that it can't parse, but it still fixes the rest of the file.
     """
 
     code = "syntax-error"
