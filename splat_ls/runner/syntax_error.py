@@ -14,10 +14,10 @@ class InvalidSyntax(SyntaxRule):
 
     If one line of a multi-line object, list, call or loop body is broken, the other lines are still checked.
 
-    The rule also reports blocks that Terraform and OpenTofu reject for their line breaks or labels:
+    The rule also reports a block with wrong line breaks or an invalid label:
 
         content { allow {} }                        # a block on one line can't contain another block
-        content { port = 80                         # a block that starts like this must end on the same line
+        content { port = 80                         # with an argument after `{`, the `}` must be on this line too
         ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
@@ -29,7 +29,7 @@ class InvalidSyntax(SyntaxRule):
 
     Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
-    A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the setting `exclude`.
+    A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the `exclude` setting.
 
     `fix` changes nothing in an expression that it can't parse, but it still fixes the rest of the file.
     """

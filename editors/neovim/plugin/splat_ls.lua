@@ -28,7 +28,7 @@ end
 -- Define the command for all buffers, because an autocommand also runs the command in buffers without a server.
 vim.api.nvim_create_user_command("LspSplatLsFixAll", function() require("splat_ls.fix_all")() end, {
   bar = true,
-  desc = "Update legacy and misspelled splats in this buffer",
+  desc = "Update legacy and malformed splats in this buffer",
 })
 
 -- After `git checkout`, Neovim only reloads the buffers in windows. The server would keep the old text of the others.
