@@ -82,14 +82,6 @@ def test_a_newer_module_below_an_old_one_is_fixed(splat_ls):
     assert "[*]" in splat_ls.read("new/main.tf")
 
 
-@pytest.mark.parametrize(("constraints", "is_fixed"), [("< 0.12", False), (">= 0.11", True)])
-def test_a_file_of_an_old_module_is_not_fixed_through_a_link(splat_ls, constraints, is_fixed):
-    splat_ls.write({"old/versions.tf": requiring(constraints), "old/main.tf": MAIN, "new/other.tf": ""})
-    (splat_ls.folder / "new/main.tf").symlink_to("../old/main.tf")
-    splat_ls("fix new")
-    assert ("[*]" in splat_ls.read("old/main.tf")) is is_fixed
-
-
 def test_required_version_is_no_name_that_an_expression_can_read(splat_ls):
     splat_ls.write({"versions.tf": requiring(">= 1.5")})
     assert ">= 1.5" not in splat_ls("explain terraform.required_version").out

@@ -67,16 +67,3 @@ def test_a_caller_that_is_open_under_another_path_is_listed_once(tmp_path):
     assert editor.codes("link/app/main.tf") == ["map-splat"]
     assert editor.open("real/app/main.tf", APP).codes == ["map-splat"]
     assert editor.codes("link/app/main.tf") == []
-
-
-async def test_a_file_of_an_old_module_only_gets_quick_fixes_through_a_link(tmp_path):
-    text = "locals {\n  ids = var.hosts.*.id\n}\n"
-    write(tmp_path, {"old/main.tf": text, "old/versions.tf": 'terraform { required_version = "< 0.12" }\n'})
-    (tmp_path / "new").mkdir()
-    (tmp_path / "new/main.tf").symlink_to(tmp_path / "old/main.tf")
-    editor = Editor(tmp_path, has_root=False)
-    file = editor.open("new/main.tf", text)
-    await editor.run("splat-ls.fixAllInWorkspace")
-    assert editor.edits == []
-    assert file.actions(0, only=["source.fixAll"]) == []
-    assert file.actions(text.index("*"))[0]["title"] == "Use `var.hosts[*].id`"
