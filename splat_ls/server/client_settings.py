@@ -115,9 +115,9 @@ class ClientSettings:
                 return  # The client has already answered a newer request.
             self._last_answered = number
             global_answer, *folder_answers = map(merged, answers or [None])
-            # Drop a push if the global answer has changed, because that answer is then newer than the push.
-            # Drop an empty push too. For example, a client may push `{}`, but answer with its real settings.
-            if may_end_push and (global_answer != self._global_answer or not self._pushed):
+            # Let the answers replace a push, unless the client only ever answers with nothing.
+            # For example, a client may push `{}` while it starts, and then answer with its real settings.
+            if may_end_push and (global_answer or self._global_answer):
                 self._pushed = None
             self._global_answer = global_answer
             self._folder_answers = dict(zip(folder_keys, folder_answers, strict=False))

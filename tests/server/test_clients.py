@@ -71,6 +71,13 @@ async def test_without_a_folder_the_editor_can_still_exclude_files_and_folders(t
     assert await fixed_files(editor) == ["a/other.tf"]
 
 
+async def test_without_a_folder_a_glob_that_matches_a_parent_folder_does_not_hide_an_open_file(tmp_path):
+    write(tmp_path, {"examples/app/main.tf": OLD})
+    editor = Editor(tmp_path, settings={"exclude": ["examples"]}, has_root=False)
+    assert editor.open("examples/app/main.tf", OLD).codes == ["legacy-splat"]
+    assert await fixed_files(editor) == ["examples/app/main.tf"]
+
+
 async def test_with_a_folder_the_neighbors_of_an_open_file_outside_it_stay(two_modules):
     editor = Editor(two_modules, folders={"a": None})
     editor.open("b/variables.tf", "")
@@ -164,8 +171,8 @@ def test_a_push_counts_in_each_folder_unless_the_folder_has_its_own_value(tmp_pa
     assert list(map(severities, files)) == [[1], [1], [4]]
 
 
-@pytest.mark.parametrize("answer", [None, {}, HINT], ids=["null", "empty", "outdated"])
-def test_an_unchanged_answer_does_not_replace_a_push(tmp_path, answer):
+@pytest.mark.parametrize("answer", [None, {}])
+def test_an_empty_answer_does_not_replace_a_push(tmp_path, answer):
     editor = Editor(tmp_path, settings=answer)
     file = editor.open("main.tf", OLD)
     push(editor, ERROR)
@@ -201,10 +208,11 @@ def test_a_push_for_another_tool_keeps_the_settings_of_a_client_that_cannot_answ
     assert severities(file) == [1]
 
 
-def test_a_later_answer_replaces_an_empty_push(tmp_path):
+@pytest.mark.parametrize("pushed", [{}, {"inlayHints": {"enable": False}}], ids=["empty", "partial"])
+def test_a_later_answer_brings_back_what_a_push_left_out(tmp_path, pushed):
     editor = Editor(tmp_path, settings=HINT)
     file = editor.open("main.tf", OLD)
-    push(editor, {})
+    push(editor, pushed)
     change_folders(editor, added=[(tmp_path / "other").as_uri()])
     assert severities(file) == [4]
 
