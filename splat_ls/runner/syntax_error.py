@@ -17,15 +17,16 @@ class InvalidSyntax(SyntaxRule):
     The rule also reports a block with wrong line breaks or an invalid label:
 
         content { allow {} }                        # a block on one line can't contain another block
-        content { port = 80                         # with an argument after `{`, the `}` must be on this line too
+        content { port = 80                         # close the block on this line, or move `port` to the next
         ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
     splat-ls can read such a block anyway, so it still checks and fixes the code inside. The same goes for a block that
     sets an argument twice, which is also a syntax error.
 
-    A syntax error usually makes `check` exit with 1, like any other finding. But if the error keeps splat-ls from
-    reading a splat, `check` exits with 2, even if you ignore this rule.
+    A syntax error usually makes `check` exit with 1, like any other finding. But if the broken expression
+    has a splat, as in `join("," x[*].id)`, the splat can't be checked. `check` then exits with 2, even if you ignore
+    this rule.
 
     Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
