@@ -19,7 +19,7 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    A duplicate within one file is an error, and one in another file is a warning. Files are only compared with each
+    It's an error if both declarations are in the same file, and a warning otherwise. Files are only compared with each
     other if their folder has a `terraform` block, because other folders often hold unrelated snippets.
 
     An override file may repeat a name, and so may a `.tofu` file that replaces a `.tf` file.
