@@ -24,9 +24,9 @@ class InvalidSyntax(SyntaxRule):
     splat-ls can read such a block anyway, so it still checks and fixes the code inside. The same goes for a block that
     sets an argument twice, which is also a syntax error.
 
-    A syntax error usually makes `check` exit with 1, like any other finding. But if the broken expression
-    has a splat, as in `join("," x[*].id)`, the splat can't be checked. `check` then exits with 2, even if you ignore
-    this rule.
+    A syntax error usually makes `check` exit with 1, like any other finding. But an error can also keep
+    splat-ls from reading a splat, as the missing comma does in `join("," x[*].id)`. `check` then exits with 2, even if
+    you ignore this rule.
 
     Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
