@@ -32,7 +32,7 @@ class InvalidSyntax(SyntaxRule):
 
     A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the `exclude` setting.
 
-    `fix` leaves an expression with a `syntax-error` alone, but it still fixes the rest of the file.
+    `fix` changes nothing in an expression that has a `syntax-error`, but it still fixes the rest of the file.
     """
 
     code = "syntax-error"
