@@ -28,7 +28,7 @@ class ListComparison(ExpressionRule):
 
     code = "list-comparison"
     severity = Severity.WARNING
-    summary = "Comparison of a list with a tuple, which are never equal"
+    summary = "Comparison of a list and a tuple, which are never equal"
     manual_page = "expressions/operators"
     examples = """
 variable "disks" {
