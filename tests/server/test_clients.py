@@ -226,6 +226,25 @@ def test_a_later_answer_with_new_settings_replaces_a_push(tmp_path):
     assert severities(file) == [4]
 
 
+def test_a_later_answer_that_has_lost_its_settings_replaces_a_push(tmp_path):
+    editor = Editor(tmp_path, settings=HINT)
+    file = editor.open("main.tf", OLD)
+    push(editor, ERROR)
+    editor.settings = None
+    change_folders(editor, added=[(tmp_path / "other").as_uri()])
+    assert severities(file) == [3]
+
+
+@pytest.mark.parametrize("can_answer", [True, False])
+def test_a_push_counts_at_once_and_only_a_client_that_can_answer_is_asked(tmp_path, can_answer):
+    editor = Editor(tmp_path, workspace={"configuration": can_answer})
+    file = editor.open("main.tf", OLD)
+    editor.held_answers = []
+    push(editor, ERROR)
+    assert severities(file) == [1]
+    assert bool(editor.held_answers) is can_answer
+
+
 @pytest.mark.parametrize("can_answer", [True, False])
 @pytest.mark.parametrize("without_setting", [None, {}, {"splat-ls": {}}, {"splat-ls": None}])
 def test_a_pushed_setting_that_is_removed_stops_counting(tmp_path, can_answer, without_setting):
