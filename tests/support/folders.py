@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import shlex
+import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -16,6 +18,10 @@ def write(root: Path, files: Mapping[str, str]) -> None:
         path = root / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(text.encode())
+
+
+def git(folder: Path, line: str) -> None:
+    subprocess.run(["git", *shlex.split(line)], cwd=folder, check=True, capture_output=True)
 
 
 def check(folder: Path) -> str:

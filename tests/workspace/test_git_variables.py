@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.folders import findings, findings_in, write
+from tests.support.folders import findings, findings_in, git, write
 
 MAIN = """variable "zones" { default = ["a"] }
 resource "terraform_data" "web" { for_each = toset(["a"]) }
@@ -22,10 +22,6 @@ PRIVATE = {"infra/local.tfvars": "zones = []\n", "infra/secret.tpl": "${hunter2}
 IGNORE = "local.tfvars\nsecret.tpl\n"
 WITHOUT_PRIVATE = ["main.tf:3 map-splat"]
 WITH_PRIVATE = ["main.tf:3 map-splat", "main.tf:4 fails-by-default", "main.tf:5 template-error"]
-
-
-def git(folder: Path, line: str) -> None:
-    subprocess.run(["git", *shlex.split(line)], cwd=folder, check=True, capture_output=True)
 
 
 @pytest.fixture
