@@ -19,6 +19,7 @@ const QUIET = {
   "window.commandCenter": false,
   "chat.disableAIFeatures": true,
   "extensions.ignoreRecommendations": true,
+  "security.workspace.trust.startupPrompt": "never",
   "git.enabled": false,
   "editor.minimap.enabled": false,
   "editor.stickyScroll.enabled": false,
@@ -33,14 +34,18 @@ export const step = (name) => console.log(`ok - ${name} (${Math.round(performanc
  * Opens a window on a copy of `module`, runs `use(page, folder, shell)` in it, and closes everything.
  *
  * The extension comes from the file `vsix`, or from the shell command `install`. There and in `shell`, `code` is this editor.
+ * `machineSettings` are the user's settings that name programs. code-server keeps those in a file of their own.
+ * Unless `isTrusted`, the window opens in Restricted Mode.
  * After an error there's a picture of the window in `pictures`.
  */
-export async function withWorkbench({ vsix, install, module, pictures, settings = {}, window = {} }, use) {
+export async function withWorkbench({ vsix, install, module, pictures, settings = {}, machineSettings = {}, window = {}, isTrusted = true }, use) {
   const home = mkdtempSync(path.join(tmpdir(), "splat-ls-vscode-"));
   const folder = path.join(home, path.basename(module));
   cpSync(module, folder, { recursive: true });
   mkdirSync(path.join(home, "data/User"), { recursive: true });
   writeFileSync(path.join(home, "data/User/settings.json"), JSON.stringify({ ...QUIET, ...settings }));
+  mkdirSync(path.join(home, "data/Machine"));
+  writeFileSync(path.join(home, "data/Machine/settings.json"), JSON.stringify(machineSettings));
   // Extensions get their PATH from a login shell, not from here.
   writeFileSync(path.join(home, ".profile"), `PATH='${process.env.PATH}'`);
   const env = { ...process.env, HOME: home, SHELL: "/bin/sh", EXTENSIONS_GALLERY: "{}" };
@@ -51,7 +56,10 @@ export async function withWorkbench({ vsix, install, module, pictures, settings 
   shell(install ?? `code --install-extension '${vsix}'`);
   const port = await freePort();
   const address = `127.0.0.1:${port}`;
-  const quiet = ["--disable-workspace-trust", "--disable-telemetry", "--disable-update-check"];
+  const quiet = ["--disable-telemetry", "--disable-update-check"];
+  if (isTrusted) {
+    quiet.push("--disable-workspace-trust");
+  }
   const server = spawn(node, [...common, ...quiet, "--auth", "none", "--bind-addr", address], { env });
   const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: ["--no-sandbox", "--disable-gpu"] });
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...window });
