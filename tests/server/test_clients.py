@@ -74,7 +74,8 @@ async def test_without_a_folder_the_editor_can_still_exclude_files_and_folders(t
 async def test_without_a_folder_a_glob_that_matches_a_parent_folder_does_not_hide_an_open_file(tmp_path):
     write(tmp_path, {"examples/app/main.tf": OLD})
     editor = Editor(tmp_path, settings={"exclude": ["examples"]}, has_root=False)
-    assert editor.open("examples/app/main.tf", OLD).codes == ["legacy-splat"]
+    file = await opened(editor, OLD, name="examples/app/main.tf")
+    assert file.codes == ["legacy-splat"]
     assert await fixed_files(editor) == ["examples/app/main.tf"]
 
 
