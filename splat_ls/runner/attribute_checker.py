@@ -12,7 +12,7 @@ from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.lint.failures.describe import describe_catch
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.shared_cause import SharedCause, cause_at
-from splat_ls.lint.fixes.fix import MAX_ADVICE, Applicability, Candidate, CauseFix, Fix, manual
+from splat_ls.lint.fixes.fix import Applicability, Candidate, CauseFix, Fix, manual
 from splat_ls.lint.messages.redaction import may_write
 from splat_ls.lint.messages.value_source import tfvars_files, tfvars_values
 from splat_ls.lint.rule import LatentRule, Rule, Topic, Violation
@@ -170,7 +170,7 @@ def check_attribute(
         for reported, fixes in zip(group, valid, strict=True):
             finding = _finding(reported, list(_offered(fixes, reported)), settings)
             if reported.child_violation and request.depth is not Depth.NONE:
-                finding = replace(finding, help_in_module=_help_in_module(reported.child_violation, rules))
+                finding = replace(finding, fix_in_module=_fix_in_module(reported.child_violation, rules))
             if any(_leaves_mistake(finding, reported.violation, mistake) for mistake in mistakes):
                 finding = replace(finding, is_at_mistake=True)
             findings.append(with_former_codes(finding, reported, settings))
@@ -243,13 +243,13 @@ def _is_left_to_author(reported: ReportedViolation) -> bool:
     return old_version_requirement(context.module) is not None
 
 
-def _help_in_module(violation: Violation, rules: Sequence[Rule]) -> str | None:
-    """Returns the advice for a failure in a called module, validated with the values of the call."""
+def _fix_in_module(violation: Violation, rules: Sequence[Rule]) -> Fix | None:
+    """Returns the fix for a failure in a called module, validated with the values of the call."""
     attribute = violation.context.attribute
     (fixes,) = valid_fixes(attribute, [violation], rules, Depth.ADVICE)
     for fix in fixes:
         if fix.applicability is not Applicability.GUESS and may_write(fix.original, fix.replacement, attribute):
-            return fix.advice(width=MAX_ADVICE)
+            return fix
     return None
 
 

@@ -9,7 +9,7 @@ from splat_ls.base.span import Offset, Span
 from splat_ls.hcl.syntax.nodes import For
 from splat_ls.hcl.value.value import Provenance
 from splat_ls.lint.failures.shared_cause import SharedCause
-from splat_ls.lint.fixes.fix import MAX_LINE, Applicability, Fix
+from splat_ls.lint.fixes.fix import MAX_ADVICE, MAX_LINE, Applicability, Fix
 from splat_ls.lint.rule import Topic
 from splat_ls.lint.settings import Severity
 from splat_ls.runner.message import Message
@@ -70,7 +70,7 @@ class Finding(Record):
     If the expression also makes a call to the module fail, the caller's finding can have this value as its `cause`.
     An ignore comment or baseline entry for this finding then hides the caller's finding too (see `uses.py`).
     """
-    help_in_module: str | None = None
+    fix_in_module: Fix | None = None
     """For a finding at a module call, a replacement for the child module's failing code. It's shown, never applied."""
     tfvars_values: tuple[TfvarsValue, ...] = ()
     """The tfvars values that cause the failure."""
@@ -97,6 +97,11 @@ class Finding(Record):
     def advice(self) -> Fix | None:
         """The fix that the message recommends."""
         return self.fixes[0] if self.fixes and not self.is_at_mistake else None
+
+    @property
+    def help_in_module(self) -> str | None:
+        """The advice of `fix_in_module`, shortened to fit on a line."""
+        return self.fix_in_module.advice(width=MAX_ADVICE) if self.fix_in_module else None
 
     @property
     def replacement(self) -> str | None:
