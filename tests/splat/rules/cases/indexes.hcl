@@ -88,3 +88,42 @@ locals { a = var.v[*].id[0] }
 locals { a = try(var.hosts[*].nics.*.ip[0], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> manual: Use `[for o in var.hosts : [for p in o.nics : p.ip][0]]`
+
+### An index that's always too high says so
+resource "acme_net" "pair" { count = 2 }
+resource "acme_net" "none" { count = 0 }
+locals {
+  literal  = acme_net.pair.*.id[2]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[2]` applies to the whole list, not to each element, and that list is too short
+#> manual: Use `acme_net.pair[*].id[2]` (for each element)
+  computed = acme_net.pair.*.id[length(acme_net.pair)]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[length(acme_net.pair)]` applies to the whole list, not to each element, and that list is too short
+#> manual: Use `acme_net.pair[*].id[length(acme_net.pair)]` (for each element)
+  empty    = acme_net.none.*.id[var.size]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.size]` applies to the whole list, not to each element, and that list is too short
+#> manual: Use `acme_net.none[*].id[var.size]` (for each element)
+}
+
+### The list isn't called too short if the index fails for another reason, or not always
+variable "nets" { default = 1 }
+resource "acme_net" "pair" { count = 2 }
+resource "acme_net" "some" { count = var.nets }
+locals {
+  key      = acme_net.pair.*.tags["team"]
+#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team"]` applies to the whole list, not to each element
+#> manual: Use `acme_net.pair[*].tags["team"]` (for each element)
+  negative = acme_net.pair.*.id[-1]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#> manual: Use `acme_net.pair[*].id[-1]` (for each element)
+  fraction = acme_net.pair.*.id[0.5]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0.5]` applies to the whole list, not to each element
+#> manual: Use `acme_net.pair[*].id[0.5]` (for each element)
+  later    = [{ ips = ["a"] }].*.ips[0][3]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+  default  = acme_net.some.*.id[1]
+#>           ^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: With the default of `var.nets`, `[1]` applies to the whole list, not to each element
+#> manual: Use `acme_net.some[*].id[1]` (for each element)
+  caught   = try(acme_net.pair.*.id[2], null)
+#>               ^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[2]` applies to the whole list, not to each element (the fallback always wins)
+#> manual: Use `acme_net.pair[*].id[2]` (for each element)
+}
