@@ -56,7 +56,7 @@ def test_the_references_to_a_block_can_be_updated_from_a_splat_in_its_for_each(t
 @pytest.mark.parametrize(
     ("values", "messages"),
     [
-        ("", ["`var.ids` is a map, so this splat only reads its key `value`"]),
+        ("", ["`var.ids` is a map, so this splat only reads its key `value`. To get all elements, use `values`"]),
         ('ids = { value = "a" }', []),
         ("ids = null", []),
         ('ids = { eu = "a" }', ["With {}, `var.ids` is a map, not a list"]),

@@ -231,7 +231,7 @@ locals { a = merge(var.any, var.any)[*] }
 
 variable "subnets" { type = map(any) }
 locals { a = merge(var.subnets, var.subnets)[*].cidr }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(var.subnets, var.subnets)` is a map, so this splat only reads its key `cidr`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(var.subnets, var.subnets)` is a map, so this splat only reads its key `cidr`. To get all elements, use `values`
 #> guess: Use `values(merge(var.subnets, var.subnets))[*].cidr` (all elements)
 
 ### Untyped members may have the key, so `--unsafe` needs a plan that the fix repairs
@@ -366,7 +366,7 @@ locals {
 locals {
   a = merge({ limits = { cpu = 1 } }, var.any)[*].name
   b = merge(var.tags, var.any)[*].name
-#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(var.tags, var.any)` is a map, so this splat only reads its key `name`
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(var.tags, var.any)` is a map, so this splat only reads its key `name`. To get all elements, use `values`
 #> guess: Use `values(merge(var.tags, var.any))[*].name` (all elements)
   c = merge(terraform_data.site, var.any)[*]["eu"].id
 }
@@ -722,7 +722,7 @@ locals {
 #> update: Use `[for o in local.tags : o.value]`
 #> update: Use `{ for k, o in local.tags : k => o.value }` (keeps the keys)
   c    = var.tags[*].value
-#>       ^^^^^^^^^^^^^^^^^ information map-splat: `var.tags` is a map, so this splat only reads its key `value`
+#>       ^^^^^^^^^^^^^^^^^ information map-splat: `var.tags` is a map, so this splat only reads its key `value`. To get all elements, use `values`
 #> guess: Use `values(var.tags)` (all elements)
   d    = var.null_object[*].value
 #>       ^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.null_object` has no `value`

@@ -82,7 +82,7 @@ locals { a = merge(var.any, { name = "a" })[*].name }
 locals { a = merge(var.any, { name = "a" })[*].port }
 
 locals { a = merge(var.any.defaults, var.any.overrides)[*].name }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(…)` is a map, so this splat only reads its key `name`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ information map-splat: `merge(…)` is a map, so this splat only reads its key `name`. To get all elements, use `values`
 #> guess: Use `values(merge(var.any.defaults, var.any.overrides))[*].name` (all elements)
 
 locals { a = merge(var.sites, { name = { name = "a" } })[*].name }
