@@ -12,7 +12,7 @@ import re
 from typing import Final
 
 from splat_ls.base.span import Offset
-from splat_ls.hcl.syntax.identifiers import NAME
+from splat_ls.hcl.syntax.identifiers import NAME, strip_invalid
 from splat_ls.hcl.syntax.lexer import BLOCK_COMMENT
 
 SPACE: Final = rf"(?:[ \t]|{BLOCK_COMMENT})"
@@ -59,4 +59,13 @@ def may_be_nested(text: str, at: Offset, outer_type: str) -> bool:
 
 def labels_of(header: re.Match[str]) -> tuple[str, ...]:
     """Returns the labels in a match of `HEADER`, without their quotes."""
-    return tuple(label[label.lastindex] for label in _LABELS.finditer(header[2]) if label.lastindex)
+    labels = []
+    for found in _LABELS.finditer(header[2]):
+        quoted, bare = found.groups()
+        if quoted is not None:
+            labels.append(quoted)
+        elif bare:
+            # Strip curly quotes too, so that their syntax error is the only finding.
+            # For example, `variable “site”` still declares `var.site`.
+            labels.append(strip_invalid(bare))
+    return tuple(labels)

@@ -26,4 +26,14 @@ def name_length(text: str) -> int:
         return len(text)
     if not text[0].isidentifier():
         return 0
-    return next(at for at, part in enumerate(text) if part != "-" and not f"_{part}".isidentifier())
+    return next(at for at, part in enumerate(text) if not _is_valid_part(part))
+
+
+def strip_invalid(text: str) -> str:
+    """Returns a match of `NAME` without the invalid characters at its ends. Returns `text` if nothing would be left."""
+    invalid = "".join(part for part in text if not _is_valid_part(part))
+    return text.strip(invalid) or text
+
+
+def _is_valid_part(character: str) -> bool:
+    return character == "-" or f"_{character}".isidentifier()

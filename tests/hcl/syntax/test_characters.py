@@ -91,6 +91,26 @@ def test_a_comment_above_the_argument_hides_the_error(item):
     assert codes(f"locals {{\n  # splat-ls: ignore[syntax-error]\n{argument}}}\n") == []
 
 
+@pytest.mark.parametrize("quotes", ["\u201c{}\u201d", "\u2018{}\u2019", "\u201e{}\u201c"])
+@pytest.mark.parametrize("label", ["größe", "acme_bucket", "logs-1", "website"])
+def test_curly_quotes_around_a_label_cause_no_other_finding(label, quotes):
+    text = """terraform {}
+variable "größe" {}
+resource "acme_bucket" "logs-1" {
+  dynamic "website" {
+    for_each = var.größe[*]
+    content { index = website.value }
+  }
+}
+output "id" { value = acme_bucket.logs-1.id }
+"""
+    assert codes(text.replace(f'"{label}"', quotes.format(label))) == ["syntax-error"]
+
+
+def test_a_dash_inside_a_label_is_not_dropped():
+    assert codes("terraform {}\nvariable a\u2013b {}\nvariable ab {}\n") == ["syntax-error"]
+
+
 def test_the_block_is_still_checked_and_fixed(splat_ls):
     splat_ls.write({"main.tf": "locals {\n\u00a0\u00a0ids = var.hosts.*.id\n}\n"})
     assert splat_ls("check").status == 1
