@@ -23,7 +23,7 @@ from typing import Final
 
 from splat_ls.base.span import RelOffset, Span
 from splat_ls.hcl.syntax.identifiers import NAME
-from splat_ls.hcl.syntax.lexer import BROKEN, CLOSING, JOINING, OPENING, SPLATS, TOO_DEEP, Token, lex
+from splat_ls.hcl.syntax.lexer import BROKEN, CLOSING, HEREDOC_SPACE, JOINING, OPENING, SPLATS, TOO_DEEP, Token, lex
 from splat_ls.hcl.syntax.nodes import Broken, Expression, before_hole
 from splat_ls.hcl.syntax.parser import Refused, parse_tokens, parse_value
 from splat_ls.hcl.syntax.unfinished import finished
@@ -35,7 +35,7 @@ _MAX_HOLES: Final = 5
 _LINE: Final = re.compile(
     rf"""(?:[ \t]*(?:(?:\#|//)[^\r\n]*)?\r?\n)*
     (?P<margin>[ \t]*)
-    (?P<code>(?:<<-?(?P<word>{NAME})\r?\n(?:.*\n)*?(?:[ \t]*(?P=word)(?=\s)|.*\Z)|[^\r\n<]+|<)*)""",
+    (?P<code>(?:<<-?(?P<word>{NAME})\r?\n(?:.*\n)*?(?:{HEREDOC_SPACE}*(?P=word)(?=\s)|.*\Z)|[^\r\n<]+|<)*)""",
     re.VERBOSE,
 )
 _CONTINUATION: Final = re.compile(r"[\])}?:&|]|if\b(?!\s*=)")
