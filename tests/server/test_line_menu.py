@@ -81,3 +81,19 @@ def test_a_request_for_one_finding_gets_no_other_repairs(editor):
 def test_a_finding_of_several_lines_brings_no_repairs_from_its_other_lines(editor):
     file = opened(editor, "[var.hosts[*].nics, upper([\n1, var.hosts.*.id])]")
     assert RESPELLING not in titles(file.actions(file.text.index("*")))
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+@pytest.mark.parametrize("margin", ["", "  "])
+@pytest.mark.parametrize("selected", ["1", "var.hosts.*.id"])
+def test_a_selected_line_gets_no_repairs_of_the_line_below(editor, selected, margin, newline):
+    file = opened(editor, f"[\n{selected},\n{margin}terraform_data.keyed[*].id,\n]".replace("\n", newline))
+
+    def menu(end_column):
+        selection = {"start": {"line": 1, "character": 0}, "end": {"line": 2, "character": end_column}}
+        request = {"textDocument": {"uri": file.uri}, "range": selection, "context": {"diagnostics": []}}
+        return titles(editor.ask("textDocument/codeAction", request))
+
+    assert (RESPELLING in menu(end_column=0)) == ("*" in selected)
+    assert VALUES not in menu(end_column=0)
+    assert VALUES in menu(end_column=1)
