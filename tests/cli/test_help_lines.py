@@ -7,6 +7,7 @@ import pytest
 
 from tests.support.editor import Editor
 
+SECRET = "hunter2" * 15
 OPTIONS = "aws_acm_certificate.site.domain_validation_options"
 CERTIFICATE = f'resource "aws_acm_certificate" "site" {{}}\nlocals {{ a = {OPTIONS}[0].resource_record_value }}\n'
 
@@ -36,10 +37,20 @@ def test_more_than_240_characters_are_shortened(splat_ls, length, code):
     assert help_lines(splat_ls, {"main.tf": f"locals {{ a = var.{name}.*.id }}\n"}) == [f"Use `{code.format(name)}`"]
 
 
-def test_long_code_of_several_lines_is_not_repeated(splat_ls):
-    secret = "hunter2" * 15
-    main = f'locals {{\n  a = sensitive([\n    {{ id = "{secret}" }},\n  ]).*.id\n}}\n'
-    assert help_lines(splat_ls, {"main.tf": main}) == ["Use `…[*].id`"]
+@pytest.mark.parametrize("secret", [f'"{SECRET}"', f"<<EOT\n{SECRET}\nEOT\n"], ids=["string", "heredoc"])
+def test_long_code_of_several_lines_is_not_repeated(splat_ls, secret):
+    main = f"locals {{\n  a = sensitive([\n    {{ id = {secret} }},\n  ]).*.id\n}}\n"
+    (printed,) = help_lines(splat_ls, {"main.tf": main})
+    assert SECRET not in printed
+
+
+def test_long_strings_in_a_called_module_are_not_repeated(splat_ls):
+    child = f"""variable "users" {{}}
+locals {{ ids = merge(var.users, sensitive({{ admin = {{ id = "{SECRET}" }} }}))[*].id }}
+"""
+    main = 'module "child" {\n  source = "./child"\n  users = { ann = { id = "1" } }\n}\n'
+    splat_ls.write({"main.tf": main, "child/main.tf": child})
+    assert "There, use `values(…)[*].id`" in splat_ls("check main.tf").out
 
 
 def test_the_replacement_in_a_called_module_is_whole_too(splat_ls):
