@@ -107,6 +107,7 @@ locals {
 ### The list isn't called too short if the index fails for another reason, or not always
 variable "nets" { default = 1 }
 resource "acme_net" "pair" { count = 2 }
+resource "acme_net" "none" { count = 0 }
 resource "acme_net" "some" { count = var.nets }
 locals {
   key      = acme_net.pair.*.tags["team"]
@@ -115,6 +116,9 @@ locals {
   negative = acme_net.pair.*.id[-1]
 #>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[-1]` (for each element)
+  last     = acme_net.none.*.id[-1]
+#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#> manual: Use `acme_net.none[*].id[-1]` (for each element)
   fraction = acme_net.pair.*.id[0.5]
 #>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0.5]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[0.5]` (for each element)
