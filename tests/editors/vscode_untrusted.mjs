@@ -1,12 +1,14 @@
-// Opens a repository in Restricted Mode, with a user setting that would run the repository's code. Then trusts it.
+// Opens a repository in Restricted Mode, and then trusts it. The server only runs in the repository once it's trusted.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { openHover, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
-const machineSettings = { "splatLs.path": [process.env.PYTHON, "-m", "splat_ls"] };
+const untrusted = { vsix, module, pictures, isTrusted: false };
 
 // `python -m splat_ls` finds this file first. It leaves a mark, and then starts the real server.
 const IMPOSTOR = `import os, pathlib, sys
@@ -14,29 +16,39 @@ pathlib.Path(__file__).with_name("mark").touch()
 os.execv(sys.executable, [sys.executable, "-I", "-m", "splat_ls", "serve"])
 `;
 
-await withWorkbench({ vsix, module, pictures, machineSettings, isTrusted: false }, async (page, folder) => {
+const machineSettings = { "splatLs.path": [process.env.PYTHON, "-m", "splat_ls"] };
+await withWorkbench({ ...untrusted, machineSettings }, async (page, folder) => {
+  writeFileSync(path.join(folder, "splat_ls.py"), IMPOSTOR);
+  await assertNeedsTrust(page, () => existsSync(path.join(folder, "mark")));
+  step("`python -m splat_ls` imports nothing from the repository until it's trusted");
+});
+
+await withWorkbench(untrusted, async (page, folder) => {
+  const serverFolders = () => spawnSync("pwdx $(pgrep -f 'server serve$')", { shell: true, encoding: "utf8" }).stdout;
+  await assertNeedsTrust(page, () => serverFolders().includes(folder));
+  step("the extension's own server moves into the repository once it's trusted");
+});
+
+/** Asserts that a file is checked before and after the user trusts it, but that `ranInFolder()` is only true after. */
+async function assertNeedsTrust(page, ranInFolder) {
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
   const file = page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" });
   const restrictedMode = page.locator(".statusbar-item", { hasText: "Restricted Mode" });
-  const mark = path.join(folder, "mark");
-  writeFileSync(path.join(folder, "splat_ls.py"), IMPOSTOR);
 
   await restrictedMode.waitFor();
   await file.dblclick();
   await openHover(page, squiggle(page, "error"), "[for ");
   await picture("untrusted");
-  assert.ok(!existsSync(mark), "The repository's code ran");
-  step("in Restricted Mode, the file is checked and the repository's code doesn't run");
+  assert.ok(!ranInFolder(), "The server started in an untrusted folder");
 
   await restrictedMode.click();
   await page.locator(".workspace-trust-editor").getByRole("button", { name: /^Trust\b/ }).first().click();
   await restrictedMode.waitFor({ state: "detached" });
-  for (let attempt = 1; attempt <= 600 && !existsSync(mark); attempt++) {
-    await page.waitForTimeout(100);
+  for (let attempt = 1; !ranInFolder(); attempt++) {
+    assert.ok(attempt <= 600, "The server didn't restart in the trusted folder");
+    await setTimeout(100);
   }
-  assert.ok(existsSync(mark), "The server didn't restart in the workspace's folder");
   await file.dblclick();
-  await openHover(page, squiggle(page, "error"), "[for ");
+  await squiggle(page, "error").waitFor();
   await picture("trusted");
-  step("once the workspace is trusted, the server restarts in its folder");
-});
+}

@@ -5,6 +5,7 @@ Each version of Git needs different guards, so `.ci/run` repeats these tests wit
 """
 
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -45,8 +46,8 @@ def commit(folder, files):
     git(folder, "commit -m first")
 
 
-def write_program(path):
-    write(path.parent, {path.name: f"#!/bin/sh\n{COMMAND}\n"})
+def write_program(path, script=f"#!/bin/sh\n{COMMAND}\n"):
+    write(path.parent, {path.name: script})
     path.chmod(0o755)
 
 
@@ -56,6 +57,7 @@ def add_missing_ignore_file(folder, name):
     git(folder, f"update-index --add --cacheinfo 100644,{'1' * 40},{name}")
     git(folder, f"update-index --skip-worktree {name}")
     git(folder, "config protocol.file.allow always")
+    git(folder, "config fetch.parallel 1")
     git(folder, "config remote.origin.url .")
     git(folder, "config remote.origin.promisor true")
     git(folder, f"config remote.origin.uploadpack '{COMMAND}'")
@@ -186,6 +188,19 @@ def test_the_server_runs_nothing(repository, mark):
     assert not mark.exists()
     assert file.codes == ["legacy-splat", "fails-by-default", "template-error"]
     assert first_action["title"] == "Use `var.hosts[*].id`"
+
+
+@pytest.mark.parametrize("repository", [archive, protocol_called_none, protocol_without_a_name], indirect=True)
+def test_no_protocol_is_allowed_if_the_other_guards_fail(splat_ls, repository, tmp_path, mark, monkeypatch):
+    lenient_git = f"""#!/bin/bash
+unset GIT_NO_LAZY_FETCH
+exec '{shutil.which("git")}' "${{@/fetch.parallel=-1/fetch.parallel=1}}"
+"""
+    write_program(tmp_path / "bin/git", lenient_git)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"), prepend=os.pathsep)
+    monkeypatch.chdir(repository)
+    assert findings_in(splat_ls("check --format concise").out) == FINDINGS
+    assert not mark.exists()
 
 
 def test_the_monitor_is_not_replaced_by_a_program_called_false(splat_ls, tmp_path, mark, monkeypatch):
