@@ -33,6 +33,8 @@ def mark(tmp_path, monkeypatch):
     write(tmp_path, {"config": "[user]\nname = Test\nemail = test@example.com\n"})
     monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(tmp_path / "config"))
     monkeypatch.setenv("GIT_CONFIG_NOSYSTEM", "1")
+    # Turn off maintenance, because a commit starts it in the background, and a test compares all files in `.git`.
+    git(tmp_path, "config --file config maintenance.auto false")
     for name in ("GIT_NO_LAZY_FETCH", "GIT_ALLOW_PROTOCOL", "GIT_CONFIG_COUNT", "GIT_CONFIG_PARAMETERS"):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setenv("MARK", str(tmp_path / "mark"))
