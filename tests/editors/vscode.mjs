@@ -106,6 +106,8 @@ await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
 
   writeFileSync(path.join(folder, "services.tf"), SERVICES);
   writeFileSync(path.join(folder, "prod.tfvars"), 'on = false\nservices = {\n  web = { image = "web", replica = 3 }\n}\n');
+  // Wait for `services.tf`, because a late row would move the others during the double click.
+  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "services.tf" }).waitFor();
   await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "prod.tfvars" }).dblclick();
   // Wait for colors, because a file opens as plain text, and a hover can get lost while its language changes.
   await colored(line("replica = 3"), "3").waitFor();

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { openHover, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { openHover, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
 const module = path.join(import.meta.dirname, "../../docs/tour");
@@ -19,6 +19,7 @@ os.execv(sys.executable, [sys.executable, "-I", "-m", "splat_ls", "serve"])
 const machineSettings = { "splatLs.path": [process.env.PYTHON, "-m", "splat_ls"] };
 await withWorkbench({ ...untrusted, machineSettings }, async (page, folder) => {
   writeFileSync(path.join(folder, "splat_ls.py"), IMPOSTOR);
+  await waitForWatcher(page, folder); // A late row would move the others during the double click.
   await assertNeedsTrust(page, () => existsSync(path.join(folder, "mark")));
   step("`python -m splat_ls` imports nothing from the repository until it's trusted");
 });
@@ -32,11 +33,10 @@ await withWorkbench(untrusted, async (page, folder) => {
 /** Asserts that a file is checked before and after the user trusts it, but that `ranInFolder()` is only true after. */
 async function assertNeedsTrust(page, ranInFolder) {
   const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
-  const file = page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" });
   const restrictedMode = page.locator(".statusbar-item", { hasText: "Restricted Mode" });
 
   await restrictedMode.waitFor();
-  await file.dblclick();
+  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: "main.tf" }).dblclick();
   await openHover(page, squiggle(page, "error"), "[for ");
   await picture("untrusted");
   assert.ok(!ranInFolder(), "The server started in an untrusted folder");
@@ -48,7 +48,9 @@ async function assertNeedsTrust(page, ranInFolder) {
     assert.ok(attempt <= 600, "The server didn't restart in the trusted folder");
     await setTimeout(100);
   }
-  await file.dblclick();
+  // Click the tab instead of the Explorer's row, because the Explorer reuses its rows when a file appears.
+  // For example, `IMPOSTOR` has just created `mark`, which can take over the row of `main.tf` during the click.
+  await page.locator(".tab", { hasText: "main.tf" }).click();
   await squiggle(page, "error").waitFor();
   await picture("trusted");
 }
