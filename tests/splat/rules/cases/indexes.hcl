@@ -113,6 +113,9 @@ locals {
   key      = acme_net.pair.*.tags["team"]
 #>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].tags["team"]` (for each element)
+  template = acme_net.none.*.tags["team-${var.size}"]
+#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
+#> manual: Use `acme_net.none[*].tags["team-${var.size}"]` (for each element)
   negative = acme_net.pair.*.id[-1]
 #>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[-1]` (for each element)
