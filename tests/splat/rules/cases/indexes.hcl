@@ -105,6 +105,7 @@ locals {
 }
 
 ### The list isn't called too short if the index fails for another reason, or not always
+variable "key" { default = "team" }
 variable "nets" { default = 1 }
 resource "acme_net" "pair" { count = 2 }
 resource "acme_net" "none" { count = 0 }
@@ -116,6 +117,9 @@ locals {
   template = acme_net.none.*.tags["team-${var.size}"]
 #>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].tags["team-${var.size}"]` (for each element)
+  untyped  = acme_net.none.*.tags[var.key]
+#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.key]` applies to the whole list, not to each element
+#> manual: Use `acme_net.none[*].tags[var.key]` (for each element)
   negative = acme_net.pair.*.id[-1]
 #>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[-1]` (for each element)
