@@ -1,6 +1,6 @@
 // Which program the VS Code extension starts. VS Code's API is a stub, because each case would need a new window.
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -12,6 +12,7 @@ const build = { entryPoints: [source], bundle: true, platform: "node", external:
 const [bundle] = require("esbuild").buildSync(build).outputFiles;
 
 const NEW_ENOUGH = '#!/bin/sh\necho "$0"';
+const NOTES_FOLDER = `${NEW_ENOUGH}\npwd -P > ~/folder`;
 const TOO_OLD = "#!/bin/sh\necho";
 const NO_PYTHON = /couldn't find Python 3.10 or newer, so install it or set splatLs.interpreter/;
 const UNTRUSTED = { isTrusted: false };
@@ -22,6 +23,7 @@ beforeEach(() => {
   home = mkdtempSync(path.join(tmpdir(), "splat-ls-home-"));
   process.env.HOME = home;
   process.env.PATH = `${home}/bin`;
+  mkdirSync(`${home}/project`);
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
@@ -34,13 +36,33 @@ for (const [start, folder] of [["~", "."], ["${workspaceFolder}", "project"]]) {
   });
 }
 
-for (const [name, workspace] of [["an untrusted", UNTRUSTED], ["no", { workspaceFolders: undefined }]]) {
-  test(`\${workspaceFolder} with ${name} folder`, async () => {
-    const python = write("bin/python3", NEW_ENOUGH);
-    write("project/python", NEW_ENOUGH);
-    const settings = { interpreter: "${workspaceFolder}/python", path: ["env", "${workspaceFolder}/python"] };
-    assert.equal(await program({ settings, workspace }), python);
-  });
+for (const [name, workspace] of [
+  ["an untrusted folder", () => UNTRUSTED],
+  ["no folder", () => ({ workspaceFolders: undefined })],
+  ["a deleted folder", () => opened(`${home}/deleted`)],
+  ["a file as the folder", () => opened(`${home}/project/python`)],
+  ["a path below a file as the folder", () => opened(`${home}/project/python/below`)],
+  ["a virtual folder", () => opened(`${home}/project`, "memfs")],
+]) {
+  for (const settings of [
+    { interpreter: "${workspaceFolder}/python" },
+    { interpreter: "./python" },
+    { path: ["env", "${workspaceFolder}/python"] },
+    { path: ["./python", "-m", "splat_ls"] },
+  ]) {
+    test(`${JSON.stringify(settings)} is ignored with ${name}`, async (context) => {
+      const python = write("bin/python3", NOTES_FOLDER);
+      write("project/python", NEW_ENOUGH);
+      startEditorIn("project", context);
+      const log = [];
+      const { command, options } = await server({ settings, workspace: workspace(), log });
+      assert.equal(command, python);
+      assert.equal(options.cwd, `${home}/storage`);
+      assertProbedIn("storage");
+      const ignoring = `Ignoring splatLs.${Object.keys(settings)}, because it's relative to the workspace's folder, and no trusted folder is open`;
+      assert.deepEqual(log, [ignoring, `Running on ${python}`]);
+    });
+  }
 }
 
 for (const [name, settings, file] of [
@@ -49,34 +71,43 @@ for (const [name, settings, file] of [
   ["the Python on PATH", {}, "bin/python3"],
   ["Node.js", {}, "extension/node/server.mjs"],
 ]) {
-  test(`${name} starts outside an untrusted workspace`, async () => {
+  test(`${name} only starts in a workspace that's trusted`, async () => {
     write(file, NEW_ENOUGH);
     const untrusted = await server({ settings, workspace: UNTRUSTED });
     const trusted = await server({ settings });
     assert.equal(untrusted.command, trusted.command);
     assert.equal(untrusted.options.cwd, `${home}/storage`);
-    assert.equal(trusted.options.cwd, undefined);
+    assert.equal(trusted.options.cwd, `${home}/project`);
   });
 }
 
 for (const interpreter of ["", "python3"]) {
-  test(`Python's version is checked outside an untrusted workspace, with the interpreter "${interpreter}"`, async () => {
-    write("bin/python3", `${NEW_ENOUGH}\npwd -P > ~/folder`);
+  test(`Python's version is checked where the server starts, with the interpreter "${interpreter}"`, async () => {
+    write("bin/python3", NOTES_FOLDER);
     await program({ settings: { interpreter }, workspace: UNTRUSTED });
-    assert.equal(readFileSync(`${home}/folder`, "utf8").trim(), realpathSync(`${home}/storage`));
+    assertProbedIn("storage");
+    await program({ settings: { interpreter } });
+    assertProbedIn("project");
   });
 }
 
 for (const settings of [{ interpreter: "venv/python" }, { path: ["venv/python", "-m", "splat_ls"] }]) {
-  test(`a relative splatLs.${Object.keys(settings)} needs a trusted workspace`, async (context) => {
-    const python = write("bin/python3", NEW_ENOUGH);
+  test(`a relative splatLs.${Object.keys(settings)} is found in the trusted folder`, async (context) => {
     write("project/venv/python", NEW_ENOUGH);
-    process.chdir(`${home}/project`); // As after `code .`.
-    context.after(() => process.chdir(import.meta.dirname));
-    assert.equal(await program({ settings }), "venv/python");
-    assert.equal(await program({ settings, workspace: UNTRUSTED }), python);
+    write("elsewhere/venv/python", TOO_OLD);
+    startEditorIn("elsewhere", context);
+    const { command, options } = await server({ settings });
+    assert.equal(command, "venv/python");
+    assert.equal(options.cwd, `${home}/project`);
   });
 }
+
+test("a workspace that's opened through a link", async () => {
+  write("bin/python3", NOTES_FOLDER);
+  symlinkSync(`${home}/project`, `${home}/link`);
+  await server({ workspace: opened(`${home}/link`) });
+  assertProbedIn("project");
+});
 
 test("the installer's Python, until it's too old or gone", async () => {
   const onPath = write("bin/python3", NEW_ENOUGH);
@@ -119,13 +150,13 @@ async function program(window) {
   return command;
 }
 
-/** Returns how the extension starts the server in a new window. */
-function server({ settings = {}, workspace = {}, pythonExtension } = {}) {
+/** Returns how the extension starts the server in a new window. The extension's messages are added to `log`. */
+function server({ settings = {}, workspace = {}, pythonExtension, log = [] } = {}) {
   const vscode = {
     extensions: { getExtension: () => pythonExtension },
     workspace: {
       isTrusted: true,
-      workspaceFolders: [{ uri: { fsPath: `${home}/project` } }],
+      ...opened(`${home}/project`),
       getConfiguration: () => ({ get: (key, otherwise) => settings[key] ?? otherwise }),
       ...workspace,
     },
@@ -133,7 +164,21 @@ function server({ settings = {}, workspace = {}, pythonExtension } = {}) {
   const module = {};
   new Function("module", "require", bundle.text)(module, (name) => (name === "vscode" ? vscode : require(name)));
   const context = { globalStorageUri: { fsPath: `${home}/storage` }, asAbsolutePath: (name) => `${home}/extension/${name}` };
-  return module.exports.serverOptions(context, { info() {} });
+  return module.exports.serverOptions(context, { info: (line) => log.push(line) });
+}
+
+function opened(fsPath, scheme = "file") {
+  return { workspaceFolders: [{ uri: { scheme, fsPath } }] };
+}
+
+function startEditorIn(folder, context) {
+  process.chdir(path.join(home, folder));
+  context.after(() => process.chdir(import.meta.dirname));
+}
+
+/** Asserts that the program `NOTES_FOLDER` last ran in `folder`. */
+function assertProbedIn(folder) {
+  assert.equal(readFileSync(`${home}/folder`, "utf8").trim(), realpathSync(path.join(home, folder)));
 }
 
 function write(name, text) {

@@ -1,7 +1,7 @@
 // Opens a repository in Restricted Mode, and then trusts it. The server only runs in the repository once it's trusted.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { openHover, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
@@ -29,6 +29,23 @@ await withWorkbench(untrusted, async (page, folder) => {
   await assertNeedsTrust(page, () => serverFolders().includes(folder));
   step("the extension's own server moves into the repository once it's trusted");
 });
+
+await withWorkbench({ ...untrusted, machineSettings: { "splatLs.interpreter": ".venv/bin/python" } }, async (page, folder) => {
+  const markInWorkspace = writeInterpreter(folder);
+  const markWhereStarted = writeInterpreter(path.dirname(folder));
+  await waitForWatcher(page, folder);
+  await assertNeedsTrust(page, () => existsSync(markInWorkspace));
+  assert.ok(!existsSync(markWhereStarted), "The interpreter was looked up where the editor was started");
+  step("a relative interpreter is only looked up in the trusted folder");
+});
+
+/** Writes `.venv/bin/python` in `folder`. Returns the path of the mark that this interpreter leaves when it runs. */
+function writeInterpreter(folder) {
+  const python = path.join(folder, ".venv/bin/python");
+  mkdirSync(path.dirname(python), { recursive: true });
+  writeFileSync(python, `#!/bin/sh\ntouch "$0.mark"\nexec '${process.env.PYTHON}' "$@"\n`, { mode: 0o755 });
+  return `${python}.mark`;
+}
 
 /** Asserts that a file is checked before and after the user trusts it, but that `ranInFolder()` is only true after. */
 async function assertNeedsTrust(page, ranInFolder) {

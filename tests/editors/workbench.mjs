@@ -35,6 +35,7 @@ export const step = (name) => console.log(`ok - ${name} (${Math.round(performanc
  *
  * The extension comes from the file `vsix`, or from the shell command `install`. There and in `shell`, `code` is this editor.
  * `machineSettings` are the user's settings that name programs. code-server keeps those in a file of their own.
+ * The editor is started in the parent of `folder`.
  * Unless `isTrusted`, the window opens in Restricted Mode.
  * After an error there's a picture of the window in `pictures`.
  */
@@ -60,7 +61,7 @@ export async function withWorkbench({ vsix, install, module, pictures, settings 
   if (isTrusted) {
     quiet.push("--disable-workspace-trust");
   }
-  const server = spawn(node, [...common, ...quiet, "--auth", "none", "--bind-addr", address], { env });
+  const server = spawn(node, [...common, ...quiet, "--auth", "none", "--bind-addr", address], { env, cwd: home });
   const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: ["--no-sandbox", "--disable-gpu"] });
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...window });
   page.setDefaultTimeout(90_000);
