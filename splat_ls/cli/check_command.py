@@ -46,9 +46,14 @@ def check_command(options: CheckOptions) -> int:
         raise click.UsageError("--update-baseline needs --baseline FILE.")
     if options.only_count and options.output_format in ("sarif", "gitlab"):
         raise click.UsageError(f"--statistics can't be combined with --format {options.output_format}. Use json.")
-    if options.strict and options.baseline and not options.update_baseline and not os.path.exists(options.baseline):
-        message = escaped(f"{options.baseline} doesn't exist. Create it with --update-baseline.")
-        raise click.BadParameter(message, param_hint="--baseline")
+    if options.baseline and not options.update_baseline and not os.path.exists(options.baseline):
+        # Only create a baseline through a link on request, because a pull request can point that link anywhere.
+        if os.path.islink(options.baseline):
+            raise _baseline_error(
+                f"{options.baseline} is a link to a missing file. To create that file, add --update-baseline."
+            )
+        if options.strict:
+            raise _baseline_error(f"{options.baseline} doesn't exist. Create it with --update-baseline.")
     linter = Linter.of(options, level=Severity(options.level))
     paths = given_paths(options)
     files = find_files(linter, paths, options, Expansion.ALL if options.whole_modules else Expansion.TFVARS)
@@ -125,9 +130,12 @@ def _apply_baseline(
         write_baseline(baseline, reports, files, linter)
     except (OSError, ValueError) as error:
         cause = error.strerror if isinstance(error, OSError) else error
-        message = escaped(f"{baseline}: {cause}.")
-        raise click.BadParameter(message, param_hint="--baseline") from error
+        raise _baseline_error(f"{baseline}: {cause}.") from error
     return [], f"Wrote {counted(len(reports), 'finding')} to {shown_path(baseline)}."
+
+
+def _baseline_error(message: str) -> click.BadParameter:
+    return click.BadParameter(escaped(message), param_hint="--baseline")
 
 
 def _formatted(reports: Sequence[Report], problems: Problems, options: CheckOptions) -> Iterable[Line]:
