@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -106,6 +107,40 @@ def test_repositories_in_a_repository_have_their_own_say(repository: Path) -> No
     git(repository, "add", "module")
     assert walked(repository) == ["clone/a.tf", "module/c.tf"]
     assert walked(repository / "module") == ["c.tf"]
+
+
+@pytest.mark.parametrize("line", ["\tpath = my module\n", "path=my module", "  path  =  my module \r\n"])
+def test_the_path_of_a_submodule(repository: Path, line: str) -> None:
+    write(repository, {"my module/a.tf": "", ".gitmodules": f'[submodule "m"]\n{line}'})
+    git(repository / "my module", "init", "-q")
+    git(repository, "update-index", "--add", "--cacheinfo", f"160000,{'1' * 40},my module")
+    assert walked(repository) == ["my module/a.tf"]
+
+
+@pytest.mark.parametrize(("target", "submodule"), [("../other", "link"), ("..", "link/other"), (".", "link")])
+def test_a_submodule_behind_a_link_is_skipped(repository: Path, target: str, submodule: str) -> None:
+    write(repository, {"a.tf": "", "../other/b.tf": "", ".gitmodules": f"path = {submodule}\n"})
+    git(repository.parent / "other", "init", "-q")
+    (repository / "link").symlink_to(target, target_is_directory=True)
+    assert walked(repository) == ["a.tf"]
+
+
+def test_a_tracked_folder_that_has_become_a_link_is_only_searched_by_name(repository: Path) -> None:
+    write(repository, {"a.tf": "", "link/b.tf": ""})
+    git(repository, "add", ".")
+    moved = (repository / "link").rename(repository.parent / "other")
+    (repository / "link").symlink_to(moved, target_is_directory=True)
+    assert walked(repository) == ["a.tf"]
+    assert walked(repository / "link") == ["b.tf"]
+
+
+@pytest.mark.parametrize("blank", ["\n", " "])
+def test_a_check_ends_despite_long_blanks_in_gitmodules(repository: Path, blank: str) -> None:
+    blanks = blank * 1_000_000
+    write(repository, {"a.tf": "", ".gitmodules": f"{blanks}x\npath = a{blanks}b"})
+    # The timeout only stops a hang. In quadratic time, reading this file would take hours.
+    printed = subprocess.check_output([sys.executable, "-m", "splat_ls", "check", repository], text=True, timeout=120)
+    assert printed == "No findings in 1 file.\n"
 
 
 @pytest.mark.usefixtures("any_git")
