@@ -54,6 +54,60 @@ locals { a = var.hosts[*].name != "" }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
 #> manual: Use `length(var.hosts[*].name) != 0`
 
+### A literal 0 stands for no elements, if the elements can't be numbers
+locals {
+  a = var.hosts[*].name != 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `length(var.hosts[*].name) != 0`
+  b = (0) == var.hosts[*].name
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `length(var.hosts[*].name) == 0`
+  c = [for host in var.hosts : host if host.port > 80] == 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `length([for host in var.hosts : host if host.port > 80]) == 0`
+}
+
+### A literal 0 stands for no elements, if unknown elements are filtered
+locals {
+  large = [for disk in var.any : disk if disk.size > 100]
+  a     = local.large == 0
+#>        ^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `length(local.large) == 0`
+}
+
+### A 0 may be an element
+locals {
+  a = var.hosts[*].port == 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains(var.hosts[*].port, 0)`
+  b = [for port in var.ports : port if port < 80] == 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains([for port in var.ports : port if port < 80], 0)`
+  c = var.any[*].port == 0
+#>    ^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains(var.any[*].port, 0)`
+  d = flatten(var.any[*].ports) == 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains(flatten(var.any[*].ports), 0)`
+  e = [for o in var.any : o.port] == 0
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains([for o in var.any : o.port], 0)`
+}
+
+### Only a literal 0 stands for no elements
+locals {
+  none = 0
+  a    = var.hosts[*].name == local.none
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a number
+#> manual: Use `contains(var.hosts[*].name, local.none)`
+  b    = var.hosts[*].name == "0"
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a string
+#> manual: Use `contains(var.hosts[*].name, "0")`
+  c    = [for host in var.hosts : host.port > 80] == false
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: A list never equals a bool
+#> manual: Use `contains([for host in var.hosts : host.port > 80], false)`
+}
+
 ### An operand that fails doesn't hide the other one
 locals { a = var.names + var.host.prot }
 #>           ^^^^^^^^^ error type-mismatch: `+` can't join lists
