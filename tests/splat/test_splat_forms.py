@@ -36,7 +36,10 @@ async def test_a_plain_splat(write):
 async def test_the_for_of_a_plain_splat(write):
     loop = write("[for host in var.hosts : host.name]")
     assert await loop.diagnostics() == []
-    assert await loop.hover() == ["A list with the `name` of each host", "var.hosts[*].name"]
+    assert await loop.hover() == [
+        "A list with the `name` of each host. Strictly speaking, the `for` gives a tuple",
+        "var.hosts[*].name",
+    ]
     assert await loop.conversions() == {
         "Convert to a splat": "var.hosts[*].name",
         "Convert to a legacy splat": "var.hosts.*.name",
