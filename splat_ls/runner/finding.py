@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
 from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record, replace
@@ -87,6 +88,15 @@ class Finding(Record):
     @property
     def message(self) -> str:
         return str(self.parts)
+
+    @property
+    def identity(self) -> Hashable:
+        """A key that matches this finding with the same finding in another environment or module."""
+        if Topic.LEGACY in self.topics:
+            # Leave out the end of `span`, because the end of a legacy splat's underline depends on the values.
+            # For example, the `[0]` of `var.untyped.*.nics[0].ip` is only underlined where the message blames `[0]`.
+            return self.code, self.span.start
+        return self.code, self.span
 
     @property
     def menu(self) -> tuple[Fix, ...]:

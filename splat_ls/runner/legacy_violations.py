@@ -33,7 +33,8 @@ def one_per_traversal(found: Sequence[ReportedViolation], settings: Settings) ->
         if splat.span == chosen:
             # Underline the later splats on the line too, so that an editor offers the fix at each star.
             widest = max(span for _, span in in_traversal if span.contains(chosen))
-            yield replace(reported, violation=replace(reported.violation, span=widest))
+            underline = reported.violation.span or widest
+            yield replace(reported, violation=replace(reported.violation, span=underline))
 
 
 def _legacy_splat(reported: ReportedViolation) -> Splat | None:

@@ -102,3 +102,9 @@ def test_link_to_a_missing_tfvars_file_is_no_problem(splat_ls: CommandLine) -> N
     (splat_ls.folder / "terraform.tfvars").symlink_to("mine.tfvars")
     ran = splat_ls("check")
     assert (ran.status, ran.err) == (0, "")
+
+
+def test_a_legacy_index_gets_advice_that_works_for_any_type(modules: CommandLine) -> None:
+    hosts = 'variable "hosts" { type = list(object({ nics = list(object({ ip = string })) })) }\n'
+    modules.write({"prod/main.tf": hosts, "shared/common.tf": "locals { ips = var.hosts[*].nics.*.ip[0] }\n"})
+    assert "`[for o in var.hosts : [for p in o.nics : p.ip][0]]`" in modules("check prod").out

@@ -432,3 +432,12 @@ def test_explain_names_the_file_with_which_there_is_no_value(splat_ls):
     splat_ls.write({**STAGES, "main.tf": ignored})
     printed = splat_ls("explain terraform_data.a[0].id").out
     assert "From:     envs/dev.tfvars\n" in printed
+
+
+def test_a_legacy_index_is_reported_although_its_underline_differs_by_environment(splat_ls):
+    module = 'variable "hosts" {}\nlocals { ip = var.hosts.*.nics[0].ip }\n'
+    failing = 'hosts = [{ nics = [{ ip = "a" }] }]'
+    working = 'hosts = [{ nics = { ip = "a" } }]'
+    splat_ls.write({"main.tf": module, "dev.tfvars": failing, "prod.tfvars": working})
+    (message,) = messages(splat_ls)
+    assert message.startswith("With dev.tfvars, `[0]` applies to the whole list")

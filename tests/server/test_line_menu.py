@@ -49,6 +49,12 @@ def test_a_repair_is_offered_once_in_every_column(editor, expression, repair):
         assert sum(title.startswith(repair) for title in titles(file.actions(column))) == 1, column
 
 
+def test_the_repair_of_a_legacy_index_is_first_along_the_whole_traversal(editor):
+    file = opened(editor, "var.hosts.*.nics[0].name")
+    for column in range(file.text.index("var"), file.text.index(" }")):
+        assert titles(file.actions(column))[0].startswith("Use `var.hosts[*].nics[0].name`"), column
+
+
 def test_the_conversion_at_the_cursor_stays_first(editor):
     file = opened(editor, LOOP_AND_SPLAT)
     conversion, repair = file.actions(file.text.index("for"))

@@ -14,7 +14,7 @@ locals { a = setproduct([terraform_data.site[*].id], var.names) }
 
 ### After an index, it isn't the splat that's in brackets
 locals { a = [var.hosts.*.nics[0]] }
-#>            ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>            ^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[0].nics`
 
 resource "aws_instance" "this" { security_groups = [terraform_data.site.*.id[0]] }

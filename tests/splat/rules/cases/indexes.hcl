@@ -11,12 +11,12 @@ resource "terraform_data" "this" {
 
 resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 locals { a = aws_instance.maybe.*.ipv6_addresses[var.size] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[var.size]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[var.size]` applies to the whole list, not to each element
 #> manual: Use `aws_instance.maybe[var.size].ipv6_addresses`
 #> manual: Use `aws_instance.maybe[*].ipv6_addresses[var.size]` (for each element)
 
 locals { a = aws_instance.web.*.ipv6_addresses[0] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `(aws_instance.web[*].ipv6_addresses)[0]`
 #> manual: Use `aws_instance.web[*].ipv6_addresses[0]` (for each element)
 #> manual: Use `aws_instance.web[0].ipv6_addresses` (only waits for that instance)
@@ -49,9 +49,9 @@ locals { a = var.pool.nodes.*.id[*] }
 ### A null list inside another splat
 variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
 locals { a = var.pools[*].taints.*.key[*] }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
-#> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[*]` applies to the whole list, not to each element
+#> manual: Use `[for o in var.pools : [for q in [for p in o.taints : p.key] : q]]`
 
 ### The steps after a legacy splat stay
 resource "terraform_data" "this" { for_each = terraform_data.three.*.id[*] }
@@ -94,13 +94,13 @@ resource "acme_net" "pair" { count = 2 }
 resource "acme_net" "none" { count = 0 }
 locals {
   literal  = acme_net.pair.*.id[2]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[2]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[2]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.pair[*].id[2]` (for each element)
   computed = acme_net.pair.*.id[length(acme_net.pair)]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[length(acme_net.pair)]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[length(acme_net.pair)]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.pair[*].id[length(acme_net.pair)]` (for each element)
   empty    = acme_net.none.*.id[var.size]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.size]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.size]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.none[*].id[var.size]` (for each element)
 }
 
@@ -112,29 +112,44 @@ resource "acme_net" "none" { count = 0 }
 resource "acme_net" "some" { count = var.nets }
 locals {
   key      = acme_net.pair.*.tags["team"]
-#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team"]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].tags["team"]` (for each element)
   template = acme_net.none.*.tags["team-${var.size}"]
-#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].tags["team-${var.size}"]` (for each element)
   untyped  = acme_net.none.*.tags[var.key]
-#>           ^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.key]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.key]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].tags[var.key]` (for each element)
   negative = acme_net.pair.*.id[-1]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[-1]` (for each element)
   last     = acme_net.none.*.id[-1]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].id[-1]` (for each element)
   fraction = acme_net.pair.*.id[0.5]
-#>           ^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0.5]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0.5]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[0.5]` (for each element)
   later    = [{ ips = ["a"] }].*.ips[0][3]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
   default  = acme_net.some.*.id[1]
-#>           ^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: With the default of `var.nets`, `[1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: With the default of `var.nets`, `[1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.some[*].id[1]` (for each element)
   caught   = try(acme_net.pair.*.id[2], null)
-#>               ^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[2]` applies to the whole list, not to each element (the fallback always wins)
+#>               ^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[2]` applies to the whole list, not to each element (the fallback always wins)
 #> manual: Use `acme_net.pair[*].id[2]` (for each element)
+}
+
+### A blamed index is underlined, if its traversal is on one line
+locals {
+  a = var.hosts.*.nics[0].ip
+#>    ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> manual: Use `var.hosts[*].nics[0].ip` (for each element)
+  b = var.hosts.*.name[0]
+#>    ^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `var.hosts[0].name`
+  c = var.hosts.*.nics[
+#>    ^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#> manual: Use `var.hosts[*].nics[0].ip` (for each element)
+    0
+  ].ip
 }

@@ -22,7 +22,7 @@ locals { a = var.hosts.*.name[index(var.names, "a-name-that-is-rather-long")] }
 #> safe: Use `var.hosts[index(var.names, "a-name-that-is-rather-long")].name`
 
 locals { a = false ? var.hosts.*.nics[0] : [] }
-#>                   ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>                   ^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[0].nics`
 #> manual: Use `var.hosts[*].nics[0]` (for each element)
 
@@ -59,7 +59,7 @@ locals { a = var.any.*.nics[*].ip }
 resource "terraform_data" "this" {
   count = length(var.hosts)
   input = element(var.hosts.*.nics[0], count.index)
-#>                ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>                ^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[*].nics[0]` (for each element)
 #> manual: Use `var.hosts[0].nics`
 }

@@ -13,7 +13,7 @@ locals {
 #> safe: Use `(module.net[*])[1].id`
 #> manual: Use `module.net[1].id` (only waits for that output)
   c = module.net.*.ips[0]
-#>    ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>    ^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `(module.net[*].ips)[0]`
 #> manual: Use `module.net[*].ips[0]` (for each element)
 #> manual: Use `module.net[0].ips` (only waits for that output)

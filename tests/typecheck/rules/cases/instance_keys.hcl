@@ -59,7 +59,7 @@ resource "aws_instance" "this" {
 
 resource "aws_instance" "this" {
   count = length(var.hosts.*.nics[0])
-#>               ^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>               ^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[0].nics`
 #> manual: Use `var.hosts[*].nics[0]` (for each element; may change instance keys)
   ami   = var.hosts.name

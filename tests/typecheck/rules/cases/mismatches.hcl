@@ -87,7 +87,7 @@ locals { a = cidrsubnets("10.0.0.0/8", var.ports) }
 #> unsafe: Use `cidrsubnets("10.0.0.0/8", var.ports...)` for the whole call
 
 locals { a = upper(var.teams.*.users[0]) }
-#>                 ^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>                 ^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[0]` applies to the whole list, not to each element
 #>                 ^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
 
 ### The results of a conditional
