@@ -1,8 +1,8 @@
 """Checks an attribute in each environment of its module, and merges equal findings.
 
 The check runs in the first environment, and records the values that it reads. Another environment is only checked if it
-differs in one of those values, and otherwise reuses the first environment's findings. Findings with the same
-`identity` are then merged.
+differs in one of those values, and otherwise reuses the first environment's findings. Findings with the same code and
+location are then merged.
 """
 
 from __future__ import annotations
@@ -40,11 +40,11 @@ def in_each_environment(
 
     versions: dict[Hashable, dict[str, Finding]] = {}
     for name, in_environment in attributes.items():
-        # Number the findings with the same `identity`, because an argument of a module call can have several.
+        # Number the findings with the same code and location, because an argument of a module call can have several.
         seen: Counter[Hashable] = Counter()
         findings = check(in_environment) if name in others else in_first
         for finding in findings:
-            place = finding.identity, finding.is_supplementary
+            place = finding.code, finding.location_key, finding.is_supplementary
             seen[place] += 1
             versions.setdefault((place, seen[place]), {})[name] = finding
 

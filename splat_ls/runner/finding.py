@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable
 from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record, replace
@@ -90,13 +89,13 @@ class Finding(Record):
         return str(self.parts)
 
     @property
-    def identity(self) -> Hashable:
-        """A key that matches this finding with the same finding in another environment or module."""
+    def location_key(self) -> Span | Offset:
+        """A key for the finding's location that stays the same if the code is checked with other values or types."""
         if Topic.LEGACY in self.topics:
             # Leave out the end of `span`, because the end of a legacy splat's underline depends on the values.
             # For example, the `[0]` of `var.untyped.*.nics[0].ip` is only underlined where the message blames `[0]`.
-            return self.code, self.span.start
-        return self.code, self.span
+            return self.span.start
+        return self.span
 
     @property
     def menu(self) -> tuple[Fix, ...]:

@@ -41,8 +41,8 @@ def uses_in(
         # That code has to count as a use. Otherwise, an ignore comment on it wouldn't hide the caller's finding.
         if attribute.module.has_environments:
             as_called, _ = try_check_attribute(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
-            spans = {finding.span for finding in findings}
-            findings += [finding for finding in as_called if finding.span not in spans]
+            locations = {finding.location_key for finding in findings}
+            findings += [finding for finding in as_called if finding.location_key not in locations]
         uses = [replace(finding, cause=finding.cause or finding.as_cause) for finding in findings]
         # Cache offsets relative to the attribute, because a local can move in its block without being invalidated.
         return [use.shifted(-attribute.placed.start) for use in uses if use.cause]

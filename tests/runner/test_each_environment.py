@@ -441,3 +441,21 @@ def test_a_legacy_index_is_reported_although_its_underline_differs_by_environmen
     splat_ls.write({"main.tf": module, "dev.tfvars": failing, "prod.tfvars": working})
     (message,) = messages(splat_ls)
     assert message.startswith("With dev.tfvars, `[0]` applies to the whole list")
+
+
+def test_a_comment_hides_a_call_although_an_environment_blames_a_legacy_index_there(splat_ls):
+    comment = "# splat-ls: ignore[type-mismatch]"
+    child = f"""\
+variable "hosts" {{ default = [{{ nics = {{ ip = ["a"] }} }}] }}
+output "ip" {{ value = upper(var.hosts.*.nics[0].ip) }} {comment}
+"""
+    splat_ls.write(
+        {
+            "main.tf": 'module "child" {\n  source = "./child"\n  hosts = [{ nics = { ip = ["b"] } }]\n}\n',
+            "child/main.tf": child,
+            "child/dev.tfvars": 'hosts = [{ nics = [{ ip = "a" }] }]',
+        }
+    )
+    assert findings(splat_ls, "main.tf") == []
+    splat_ls.write({"child/main.tf": child.replace(comment, "")})
+    assert [finding["code"] for finding in findings(splat_ls, "main.tf")] == ["type-mismatch"]
