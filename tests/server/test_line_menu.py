@@ -55,6 +55,11 @@ def test_the_repair_of_a_legacy_index_is_first_along_the_whole_traversal(editor)
         assert titles(file.actions(column))[0].startswith("Use `var.hosts[*].nics[0].name`"), column
 
 
+def test_on_a_typo_in_a_legacy_index_its_correction_is_first(editor):
+    file = opened(editor, "var.hosts.*.nics[length(var.hotss) - 1]")
+    assert titles(file.actions(file.text.index("hotss")))[0] == "Use `var.hosts`"
+
+
 def test_the_conversion_at_the_cursor_stays_first(editor):
     file = opened(editor, LOOP_AND_SPLAT)
     conversion, repair = file.actions(file.text.index("for"))
