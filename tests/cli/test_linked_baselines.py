@@ -61,7 +61,14 @@ def test_no_chain_of_links_redirects_a_write(splat_ls, baseline, links, option):
 
 @pytest.mark.parametrize("option", ["", "--update-baseline"])
 @pytest.mark.parametrize(
-    "text", ["pin = 4711", '[{"pin": 4711}]', '{"version": 1, "findings": [4711]}', '{"version": 4711, "serial": 1}']
+    "text",
+    [
+        "pin = 4711",
+        '[{"pin": 4711}]',
+        '{"version": 1, "findings": [4711]}',
+        '{"version": 4711, "serial": 1}',
+        f"Note 4711: start with {EMPTY_BASELINE}",
+    ],
 )
 def test_a_file_that_is_not_a_baseline_is_not_quoted(splat_ls, text, option):
     splat_ls.write({"old.json": text})
@@ -75,3 +82,13 @@ def test_a_file_that_is_not_a_baseline_is_not_quoted(splat_ls, text, option):
 def test_a_baseline_of_a_newer_version_is_named_as_such(splat_ls):
     splat_ls.write({"old.json": '{"version": 2, "findings": {}}'})
     assert "Written by a newer splat-ls (version 2)" in splat_ls("check --baseline old.json").err
+
+
+@pytest.mark.parametrize(
+    "text", [EMPTY_BASELINE[:-2], f"<<<<<<< ours\n[]\n=======\n{EMPTY_BASELINE}\n>>>>>>> theirs\n"]
+)
+def test_a_damaged_shared_baseline_is_replaced(splat_ls, text):
+    splat_ls.write({"outside/shared.json": text})
+    Path("old.json").symlink_to("outside/shared.json")
+    assert splat_ls("check --baseline old.json --update-baseline").status == 0
+    assert "legacy-splat" in splat_ls.read("outside/shared.json")
