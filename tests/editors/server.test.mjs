@@ -12,7 +12,7 @@ const build = { entryPoints: [source], bundle: true, platform: "node", external:
 const [bundle] = require("esbuild").buildSync(build).outputFiles;
 
 const NEW_ENOUGH = '#!/bin/sh\necho "$0"';
-const NOTES_FOLDER = `${NEW_ENOUGH}\npwd -P > ~/folder`;
+const RECORDS_CWD = `${NEW_ENOUGH}\npwd -P > ~/folder`;
 const TOO_OLD = "#!/bin/sh\necho";
 const NO_PYTHON = /couldn't find Python 3.10 or newer, so install it or set splatLs.interpreter/;
 const UNTRUSTED = { isTrusted: false };
@@ -51,7 +51,7 @@ for (const [name, workspace] of [
     { path: ["./python", "-m", "splat_ls"] },
   ]) {
     test(`${JSON.stringify(settings)} is ignored with ${name}`, async (context) => {
-      const python = write("bin/python3", NOTES_FOLDER);
+      const python = write("bin/python3", RECORDS_CWD);
       write("project/python", NEW_ENOUGH);
       startEditorIn("project", context);
       const log = [];
@@ -83,7 +83,7 @@ for (const [name, settings, file] of [
 
 for (const interpreter of ["", "python3"]) {
   test(`Python's version is checked where the server starts, with the interpreter "${interpreter}"`, async () => {
-    write("bin/python3", NOTES_FOLDER);
+    write("bin/python3", RECORDS_CWD);
     await program({ settings: { interpreter }, workspace: UNTRUSTED });
     assertProbedIn("storage");
     await program({ settings: { interpreter } });
@@ -103,7 +103,7 @@ for (const settings of [{ interpreter: "venv/python" }, { path: ["venv/python", 
 }
 
 test("a workspace that's opened through a link", async () => {
-  write("bin/python3", NOTES_FOLDER);
+  write("bin/python3", RECORDS_CWD);
   symlinkSync(`${home}/project`, `${home}/link`);
   await server({ workspace: opened(`${home}/link`) });
   assertProbedIn("project");
@@ -176,7 +176,7 @@ function startEditorIn(folder, context) {
   context.after(() => process.chdir(import.meta.dirname));
 }
 
-/** Asserts that the program `NOTES_FOLDER` last ran in `folder`. */
+/** Asserts that the program `RECORDS_CWD` last ran in `folder`. */
 function assertProbedIn(folder) {
   assert.equal(readFileSync(`${home}/folder`, "utf8").trim(), realpathSync(path.join(home, folder)));
 }
