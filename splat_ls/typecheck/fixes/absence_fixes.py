@@ -11,12 +11,14 @@ from splat_ls.hcl.syntax.nodes import (
     Tuple,
     Unary,
 )
+from splat_ls.hcl.syntax.unparse import before_splat
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.absence import failing_null, is_switched_off, missing_instance, unused_fallback
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.nulls import null_filter_fix, refuses_null
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
+from splat_ls.lint.heuristics.single_objects import is_taken_for_list
 from splat_ls.lint.heuristics.switches import has_at_most_one, is_switch
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
@@ -93,6 +95,10 @@ def empty_splat_fixes(context: NodeContext) -> Iterator[Fix | None]:
 
 
 def null_collection_fix(context: NodeContext) -> Fix | None:
-    """Returns the fix that falls back to an empty collection, as in `length(coalesce(var.names, []))`."""
+    """Returns the fix that turns null into an empty collection, as in `length(coalesce(var.names, []))`."""
+    # Give an object that's taken for a list its `[*]`, because `coalesce` would keep iterating over its attributes.
+    # For example, a `dynamic` block with `for_each = coalesce(var.site, {})` makes one block for each attribute.
+    if is_taken_for_list(context):
+        return as_unsafe(replace_node(context, f"{before_splat(context.expression, context.source_text)}[*]"))
     empty = "{}" if context.value().is_map else "[]"
     return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})", is_equivalent=True))

@@ -35,7 +35,7 @@ locals {
         ("var.site[*].id", "var.site == null ? [] : [var.site.id]"),
         ("1 + var.site[*].id", "1 + (var.site == null ? [] : [var.site.id])"),
         ("[for s in terraform_data.one : s.id]", "[terraform_data.one.id]"),
-        ("[for s in var.site : s.id]", "[var.site.id]"),
+        ("[for s in var.site : s.id]", "var.site[*].id"),
         ("[for s in local.ports : s.id]", "values(local.ports)[*].id"),
     ],
 )

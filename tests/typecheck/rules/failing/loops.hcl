@@ -33,3 +33,17 @@ resource "terraform_data" "a" { count = 2 }
 locals {
   ids = ["${terraform_data.a[*].id}, ${terraform_data.a[*].id}"] # advised concat(terraform_data.a[*].id, terraform_data.a[*].id)
 }
+
+### A loop over an optional object
+variable "site" {
+  type    = object({ index = string, error = string })
+  default = null
+}
+
+output "pages" {
+  value = [for s in var.site : upper(s.index)] # becomes [for s in var.site[*] : upper(s.index)]
+}
+
+output "indexes" {
+  value = [for s in var.site : s.index] # advised var.site[*].index
+}

@@ -1,0 +1,167 @@
+### A `dynamic` block that never uses its iterator takes the object for a list
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    content {
+    }
+  }
+}
+
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    content { index_document = var.null_object.name }
+  }
+}
+
+### So does a body that reads one of the object's own attributes
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    content { index_document = website.value.name }
+#>                             ^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.null_object` is one object, so `for_each` iterates over its attributes
+#> unsafe: Use `var.null_object[*]` in `for_each`
+  }
+}
+
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    iterator = site
+    content { index_document = lookup(site.value, "name", null) }
+#>                                    ^^^^^^^^^^ warning type-mismatch: `var.null_object` is one object, so `for_each` iterates over its attributes
+#> unsafe: Use `var.null_object[*]` in `for_each`
+  }
+}
+
+output "a" { value = [for o in var.null_object : upper(o["name"])] }
+#>                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+#>                                                     ^^^^^^^^^ warning unknown-attribute: `o` is a string, so it has no `name`
+
+output "a" { value = "%{for o in var.null_object}${o.name}%{endfor}" }
+#>                               ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+#>                                                 ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `name`
+
+### A loop that only reads an attribute becomes a splat
+output "a" { value = [for o in var.null_object : o.name] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error single-value-splat: `var.null_object` is a single value
+#> update: Use `var.null_object[*].name`
+
+### An optional attribute is an optional object too
+variable "buckets" {
+  type    = map(object({ site = optional(object({ index = string })) }))
+  default = { logs = {} }
+}
+resource "aws_s3_bucket" "a" {
+  for_each = var.buckets
+  dynamic "website" {
+    for_each = each.value.site
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `each.value.site` is null
+#> unsafe: Use `each.value.site[*]`
+    content {
+    }
+  }
+}
+
+### The repair is named at a call that passes null
+module "site" {
+  source = "./site"
+  site   = null
+#>         ^^^^ warning fails-by-default: This makes the module's `aws_s3_bucket.a` fail: `var.site` is null
+#> There, use `var.site[*]`
+}
+#- site/main.tf
+variable "site" { type = object({ index = string }) }
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.site
+    content {
+    }
+  }
+}
+
+### Neither `coalesce` nor a splat fits next to `{}`
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.size > 0 ? var.null_object : {}
+    content {
+    }
+  }
+}
+
+### Code that visits or counts the attributes gets no splat
+resource "aws_autoscaling_group" "a" {
+  dynamic "tag" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+    content {
+      key   = tag.key
+      value = tag.value
+    }
+  }
+}
+
+output "a" { value = { for k, v in var.null_object : k => upper(v) } }
+#>                                 ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+output "a" { value = [for v in var.null_object : "a"] }
+#>                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+resource "terraform_data" "a" { count = length(var.null_object) }
+#>                                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+resource "terraform_data" "a" { for_each = var.null_object }
+#>                                         ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+variable "pool" {
+  type    = object({ max = optional(number), ssl = optional(bool), tags = optional(list(string)) })
+  default = null
+}
+output "a" { value = { for k, v in var.pool : k => v if v != null } }
+#>                                 ^^^^^^^^ warning fails-by-default: Fails when `var.pool` is null
+
+### A name that the members have too may be theirs
+variable "records" {
+  type    = object({ name = object({ name = string }), web = object({ name = string }) })
+  default = null
+}
+output "a" { value = [for o in var.records : o.name] }
+#>                             ^^^^^^^^^^^ warning fails-by-default: Fails when `var.records` is null
+#> unsafe: Use `coalesce(var.records, {})`
+
+variable "records" {
+  type    = object({ name = string, web = object({ name = string }) })
+  default = null
+}
+output "a" { value = [for k, o in var.records : o.name if k == "web"] }
+#>                                ^^^^^^^^^^^ warning fails-by-default: Fails when `var.records` is null
+
+### A map isn't one object
+variable "labels" {
+  type    = map(string)
+  default = null
+}
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.labels
+#>             ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
+#> unsafe: Use `coalesce(var.labels, {})`
+    content {
+    }
+  }
+}
