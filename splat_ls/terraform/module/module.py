@@ -188,11 +188,15 @@ class Module:
 
     def mentioning(self, address: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
         """Yields `(path, section start, attribute)` for each attribute that may refer to `address`."""
-        name = address.rpartition(".")[2]
-        self.record(mention(name))
-        for path, start, placed in self.database.sources.index.mentioning(name):
+        for path, start, placed in self.mentioning_as_written(address):
             if not self.is_replaced(placed):
                 yield path, start, placed
+
+    def mentioning_as_written(self, address: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
+        """Like `mentioning`, but overrides aren't applied. So the running query depends on no declaration."""
+        name = address.rpartition(".")[2]
+        self.record(mention(name))
+        return self.database.sources.index.mentioning(name)
 
     def is_in_tfvars(self, variable: str) -> bool:
         """Returns whether any tfvars file sets `variable`, in any environment.
