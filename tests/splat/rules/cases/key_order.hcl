@@ -37,7 +37,7 @@ resource "terraform_data" "host" {
 output "a" { value = [for host in var.names : terraform_data.host[*].input[host]] }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.host` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.host)[*].input[host]` (sorted by key)
-#> manual: Use `[for o in terraform_data.host : o.input[host]]`
+#> manual: Use `[for o in terraform_data.host : o.input[host]]` (sorted by key)
 #> manual: Use `{ for k, o in terraform_data.host : k => o.input[host] }` (keeps the keys)
 
 ### Code that relies on positions
@@ -83,7 +83,7 @@ output "a" { value = formatlist("id-%s", terraform_data.named[*].id) }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
 #> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
 #> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
-#> update: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 
 locals { a = element(concat(terraform_data.sorted[*].id, values(terraform_data.site)[*].id), 0) }
 #>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.sorted` uses `for_each`, so it's a map, not a list
