@@ -37,7 +37,7 @@ async def test_the_for_of_a_plain_splat(write):
     loop = write("[for host in var.hosts : host.name]")
     assert await loop.diagnostics() == []
     assert await loop.hover() == [
-        "A list with the `name` of each host. Strictly speaking, the `for` gives a tuple",
+        "A list with the `name` of each host",
         "var.hosts[*].name",
     ]
     assert await loop.conversions() == {

@@ -44,7 +44,7 @@ flatten(var.hosts[*].name)               # The list itself: there are no lists i
 """
 LOOPS = """
 [for host in var.hosts : host.name]
-A list with the `name` of each host. Strictly speaking, the `for` gives a tuple
+A list with the `name` of each host
 
 [for item in var.group_labels : keys(item)]
 A list with `keys(item)` for each element of `var.group_labels`
@@ -89,7 +89,7 @@ A list with one object for each host. Empty if `var.on` is false
 A list with one bool for each host
 
 [for host in var.hosts : [for nic in host.nics : nic.ip]]
-A list of lists, with the `ip` of each nic of each host. Strictly speaking, the `for` gives a tuple
+A list of lists, with the `ip` of each nic of each host
 
 [for host in var.hosts : { for zone in var.zones : zone => host.name }]
 A list of maps, with `host.name` for each zone and each host

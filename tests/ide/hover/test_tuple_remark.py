@@ -1,8 +1,9 @@
-"""The explanation of a `for` says that the result is a tuple, if the equivalent splat is surely a list."""
+"""The explanation of a `for` says that the result is a tuple, if its splat is a list and the module notices."""
 
 import pytest
 
 from tests.support import engine
+from tests.support.editor import Editor
 from tests.support.hovers import said
 
 REMARK = "Strictly speaking, the `for` gives a tuple"
@@ -30,13 +31,18 @@ def test_the_engine_agrees(source, splat, kind):
 
 
 @pytest.mark.parametrize(("source", "splat", "kind"), SOURCES)
-def test_only_a_for_whose_splat_is_a_list_has_the_remark(splat_ls, source, splat, kind):
+def test_only_a_compared_for_whose_splat_is_a_list_has_the_remark(splat_ls, tmp_path, source, splat, kind):
     splat_ls.write({"main.tf": f"locals {{{LOCALS}}}\n"})
-    printed = splat_ls(f"explain '[for o in {source} : o.id]'").out
+    loop = f"[for o in {source} : o.id]"
+    printed = splat_ls(f"explain '{loop}'").out
     assert splat in printed
     assert "list(string)" in printed
-    assert (REMARK in printed) == (kind == "list")
-    assert REMARK not in splat_ls(f"explain '{splat}'").out
+    assert REMARK not in printed
+
+    comparison = f"{loop} == {splat}"
+    file = Editor(tmp_path).open("main.tf", f"locals {{{LOCALS}  same = {comparison}\n}}\n")
+    assert (REMARK in file.ask("hover", file.text.index("for"))["contents"]["value"]) == (kind == "list")
+    assert REMARK not in file.ask("hover", file.text.index("*"))["contents"]["value"]
 
 
 @pytest.mark.parametrize(
@@ -52,8 +58,20 @@ def test_only_a_for_whose_splat_is_a_list_has_the_remark(splat_ls, source, splat
     ],
 )
 def test_other_loops_have_no_remark(loop):
-    assert "tuple" not in said(loop, at=loop.index("for"))
+    assert "tuple" not in said(f"{loop} == var.hosts", at=loop.index("for"))
 
 
-def test_a_for_that_is_compared_with_its_splat():
-    assert REMARK in said("[for o in var.hosts : o.name] == var.hosts[*].name", at=1)
+@pytest.mark.parametrize(
+    ("reader", "has_remark"),
+    [
+        ('output "a" { value = local.ids == tolist(["a"]) }', True),
+        ('resource "terraform_data" "a" { triggers_replace = local.ids }', True),
+        ('output "a" { value = local.ids }', False),
+        ('output "a" { value = join(",", local.ids) }', False),
+        ('output "a" { value = local.ids[0] == "a" }', False),
+    ],
+)
+def test_a_reader_of_the_local_decides(tmp_path, reader, has_remark):
+    text = f"locals {{{LOCALS}  ids = [for o in tolist(local.tuple) : o.id]\n}}\n{reader}\n"
+    file = Editor(tmp_path).open("main.tf", text)
+    assert (REMARK in file.ask("hover", text.index("for"))["contents"]["value"]) == has_remark
