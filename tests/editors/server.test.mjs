@@ -102,6 +102,35 @@ for (const settings of [{ interpreter: "venv/python" }, { path: ["venv/python", 
   });
 }
 
+for (const interpreter of [".venv/bin/python", "${workspaceFolder}/.venv/bin/python", "file/bin/python"]) {
+  test(`${interpreter} is ignored if the trusted folder lacks it`, async (context) => {
+    const python = write("bin/python3", NEW_ENOUGH);
+    write("project/file", "");
+    write("elsewhere/.venv/bin/python", NEW_ENOUGH);
+    startEditorIn("elsewhere", context);
+    const log = [];
+    assert.equal(await program({ settings: { interpreter }, log }), python);
+    const ignoring = `Ignoring splatLs.interpreter, because "${interpreter}" doesn't exist in ${home}/project`;
+    assert.deepEqual(log, [ignoring, `Running on ${python}`]);
+  });
+}
+
+test("any other interpreter that doesn't exist is named", async () => {
+  write("bin/python3", NEW_ENOUGH);
+  for (const [interpreter, shown] of [[`${home}/gone`, `${home}/gone`], ["~/gone", `${home}/gone`], ["python9", "python9"]]) {
+    const message = `"${shown}" doesn't exist, so change or clear splatLs.interpreter.`;
+    await assert.rejects(program({ settings: { interpreter } }), { message });
+  }
+});
+
+for (const [name, script] of [["is too old", TOO_OLD], ["fails", "#!/bin/sh\nexit 1"]]) {
+  test(`a relative interpreter that ${name} isn't ignored`, async () => {
+    write("bin/python3", NEW_ENOUGH);
+    write("project/venv/python", script);
+    await assert.rejects(program({ settings: { interpreter: "venv/python" } }), /"venv\/python" isn't Python 3.10 or newer/);
+  });
+}
+
 test("a workspace that's opened through a link", async () => {
   write("bin/python3", RECORDS_CWD);
   symlinkSync(`${home}/project`, `${home}/link`);

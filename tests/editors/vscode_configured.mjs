@@ -1,0 +1,80 @@
+// Checks a module in a set-up that a user already has: another extension claims `.tf` and `.hcl`, and the user's
+// settings name a `.venv` that this folder lacks.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { squiggle, step, withWorkbench } from "./workbench.mjs";
+
+const [vsix, pictures] = process.argv.slice(2);
+const scratch = mkdtempSync(path.join(tmpdir(), "splat-ls-configured-"));
+process.on("exit", () => rmSync(scratch, { recursive: true }));
+
+const languages = [
+  { id: "tf", aliases: ["Other TF"], extensions: [".tf"] },
+  { id: "hcl", aliases: ["Other HCL"], extensions: [".hcl"] },
+];
+const manifest = { publisher: "other", name: "languages", version: "1.0.0", engines: { vscode: "*" }, contributes: { languages } };
+write("extension/package.json", JSON.stringify(manifest));
+execFileSync(process.env.PYTHON, ["-m", "zipfile", "--create", "other.vsix", "extension"], { cwd: scratch });
+
+write("module/main.tf", "locals {\n  ids = var.hosts.*.id\n}\n");
+write("module/other.tofu", "locals {\n  names = var.hosts.*.name\n}\n");
+write("module/plan.tftest.hcl", 'run "plan" {\n  variables {\n    arns = var.hosts.*.arn\n  }\n}\n');
+write("module/terragrunt.hcl", "locals {\n  ips = var.hosts.*.ip\n}\n");
+
+const setUp = {
+  install: `code --install-extension '${vsix}' --install-extension '${scratch}/other.vsix'`,
+  module: path.join(scratch, "module"),
+  pictures,
+  settings: { "files.associations": { "*.tofu": "hcl" } },
+  machineSettings: { "splatLs.interpreter": ".venv/bin/python" },
+};
+
+await withWorkbench(setUp, async (page) => {
+  const picture = (name) => page.screenshot({ path: path.join(pictures, `${name}.png`), animations: "disabled" });
+  const command = (title) => page.locator(".quick-input-list .monaco-list-row", { hasText: `splat-ls: ${title}` });
+  const line = (text) => page.locator(".view-line", { hasText: text });
+
+  async function open(name, language) {
+    await page.locator(".explorer-folders-view .monaco-list-row", { hasText: name }).dblclick();
+    await page.locator(`.monaco-editor[data-uri$='${name}']`).click();
+    await page.locator("#status\\.editor\\.mode", { hasText: language }).waitFor();
+  }
+
+  async function listCommands() {
+    await page.keyboard.press("F1");
+    await page.locator(".quick-input-widget input").fill(">splat-ls: ");
+    await command("Show Output").waitFor();
+  }
+
+  for (const [name, language, attribute] of [
+    ["main.tf", "Other TF", "id"],
+    ["other.tofu", "Other HCL", "name"],
+    ["plan.tftest.hcl", "Other HCL", "arn"],
+  ]) {
+    await open(name, language);
+    await squiggle(page, "info").waitFor();
+    await picture(`configured-${name}`);
+    await listCommands();
+    await command("Fix All in Workspace").waitFor();
+    await command("Fix All in File").click();
+    await line(`var.hosts[*].${attribute}`).waitFor();
+    await squiggle(page, "info").waitFor({ state: "detached" });
+    await page.locator("#status\\.editor\\.mode", { hasText: language }).waitFor();
+    step(`${name} is checked and fixed, and keeps the language "${language}"`);
+  }
+
+  await open("terragrunt.hcl", "Other HCL");
+  await listCommands();
+  assert.equal(await command("Fix All").count(), 0);
+  assert.equal(await squiggle(page, "info").count(), 0);
+  step("another `.hcl` file is left alone");
+});
+
+function write(name, text) {
+  const file = path.join(scratch, name);
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
