@@ -31,6 +31,20 @@ vim.api.nvim_create_user_command("LspSplatLsFixAll", function() require("splat_l
   desc = "Update legacy and malformed splats in this buffer",
 })
 
+-- Use an autocommand instead of `on_attach`, because a server only has one `on_attach`, which belongs to the user.
+-- Ours would replace the user's `on_attach` for "*", and the user's for "splat_ls" would replace ours.
+vim.api.nvim_create_autocmd("LspAttach", {
+  group = group,
+  callback = function(event)
+    local client = vim.lsp.get_client_by_id(event.data.client_id)
+    if client and client.name == "splat_ls" then
+      vim.api.nvim_buf_create_user_command(event.buf, "LspSplatLsFixWorkspace", function()
+        require("splat_ls.fix_workspace").run(client)
+      end, { desc = "Update legacy and malformed splats in all files" })
+    end
+  end,
+})
+
 -- After `git checkout`, Neovim only reloads the buffers in windows. The server would keep the old text of the others.
 vim.api.nvim_create_autocmd({ "FocusGained", "ShellCmdPost", "TermLeave" }, {
   group = group,
