@@ -19,14 +19,14 @@ pytestmark = [
 ]
 
 
-def run_action(repository, output):
+def run_action(repository, output, paths=".", args=""):
     _, script = (ROOT / "action.yml").read_text("utf-8").split("run: |\n")
     variables = {
         "PYTHON": sys.executable,
         "RUNNER_TEMP": str(repository.parent),
         "GITHUB_ACTION_PATH": str(ROOT),
-        "SPLAT_LS_PATHS": ".",
-        "SPLAT_LS_ARGS": "--strict --exit-zero",
+        "SPLAT_LS_PATHS": paths,
+        "SPLAT_LS_ARGS": f"--strict --exit-zero {args}",
         "SPLAT_LS_FORMAT": "json",
         "SPLAT_LS_OUTPUT": output,
     }
@@ -44,6 +44,13 @@ def repository(tmp_path):
 def test_no_code_of_the_repository_is_run(repository):
     write(repository, dict.fromkeys(["pip.py", "splat_ls.py", "click.py"], "open('executed', 'w').close()\n"))
     assert run_action(repository, output="findings.json") == ["legacy-splat"]
+    assert not (repository / "executed").exists()
+
+
+def test_quotes_group_words_and_nothing_is_run(repository):
+    write(repository, {"my app/main.tf": "locals { a = var.x.0 }\n", "my app/vendor/main.tf": "locals { a = 1 2 }\n"})
+    args = '--exclude "**/vendor/**" --exclude "$(touch executed)"'
+    assert run_action(repository, output="findings.json", paths="'my app'", args=args) == ["legacy-index"]
     assert not (repository / "executed").exists()
 
 
