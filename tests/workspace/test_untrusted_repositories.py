@@ -156,6 +156,7 @@ def repository(request, tmp_path, mark):
     for folder in (control, top):
         request.param(folder)
         write(folder, {"infra/untracked.tf": ""})  # Git needs no ignore file if all files are tracked.
+        write(folder, {".gitmodules": '[submodule "m"]\npath = missing\n'})  # Git is asked about this file too.
     assert not mark.exists()
     subprocess.run(LIST_FILES, cwd=control / "infra", check=False, capture_output=True)
     assert mark.exists()

@@ -109,7 +109,17 @@ def test_repositories_in_a_repository_have_their_own_say(repository: Path) -> No
     assert walked(repository / "module") == ["c.tf"]
 
 
-@pytest.mark.parametrize("line", ["\tpath = my module\n", "path=my module", "  path  =  my module \r\n"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "\tpath = my module\n",
+        "path=my module",
+        "  path  =  my module \r\n",
+        'path = "my module"\n',
+        "Path = my module # shared\n",
+        'path\n[submodule "second.one"]\npath = my module\n',
+    ],
+)
 def test_the_path_of_a_submodule(repository: Path, line: str) -> None:
     write(repository, {"my module/a.tf": "", ".gitmodules": f'[submodule "m"]\n{line}'})
     git(repository / "my module", "init", "-q")
@@ -117,9 +127,18 @@ def test_the_path_of_a_submodule(repository: Path, line: str) -> None:
     assert walked(repository) == ["my module/a.tf"]
 
 
+@pytest.mark.parametrize("text", ["", '[submodule "m"\npath = module\n', "[include]\npath = included\n"])
+def test_no_submodule_is_searched_unless_git_reads_it(repository: Path, text: str) -> None:
+    write(repository, {"a.tf": "", "module/b.tf": "", ".gitmodules": text})
+    write(repository, {"included": '[submodule "m"]\npath = module\n'})
+    git(repository / "module", "init", "-q")
+    git(repository, "update-index", "--add", "--cacheinfo", f"160000,{'1' * 40},module")
+    assert walked(repository) == ["a.tf"]
+
+
 @pytest.mark.parametrize(("target", "submodule"), [("../other", "link"), ("..", "link/other"), (".", "link")])
 def test_a_submodule_behind_a_link_is_skipped(repository: Path, target: str, submodule: str) -> None:
-    write(repository, {"a.tf": "", "../other/b.tf": "", ".gitmodules": f"path = {submodule}\n"})
+    write(repository, {"a.tf": "", "../other/b.tf": "", ".gitmodules": f'[submodule "m"]\npath = {submodule}\n'})
     git(repository.parent / "other", "init", "-q")
     (repository / "link").symlink_to(target, target_is_directory=True)
     assert walked(repository) == ["a.tf"]
