@@ -1,4 +1,4 @@
-"""The summary says how many called modules aren't installed, or don't exist."""
+"""The summary says how many called modules aren't installed, don't exist, or are chosen by a variable."""
 
 import json
 
@@ -41,6 +41,35 @@ def test_the_summary(splat_ls, files, sentence):
     ran = splat_ls("check main.tf")
     expected = f"No findings in 1 file. {sentence}" if sentence else "No findings in 1 file.\n"
     assert (ran.status, ran.out, ran.err) == (0, expected, "")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "is_counted"),
+    [
+        ("source = var.v", True),
+        ('source = "${local.from_variable}/net"', True),
+        ('source = "org/net/aws"\nversion = var.v', True),
+        ('source = var.v\nfor_each = toset(["a"])', True),
+        ("source = local.fixed", False),
+        ('source = "./app"\ncount = length(var.v)', False),
+        ('source = "${path.module}/app"\ncount = length(var.v)', False),
+        ("count = length(var.v)", False),
+    ],
+)
+def test_a_call_that_reads_a_variable(splat_ls, arguments, is_counted):
+    declarations = 'variable "v" { default = "./app" }\nlocals {\n  from_variable = var.v\n  fixed = "./app"\n}\n'
+    splat_ls.write({"main.tf": f'{declarations}module "m" {{\n{arguments}\n}}\n', "app/main.tf": ""})
+    ran = splat_ls("check --strict main.tf")
+    sentence = " Skipped 1 called module whose `source` or `version` reads a variable." if is_counted else ""
+    assert (ran.status, ran.out, ran.err) == (0, f"No findings in 1 file.{sentence}\n", "")
+
+
+@pytest.mark.parametrize(("options", "count"), [("main.tf", 2), ("--jobs 2", 100)])
+def test_each_call_that_reads_a_variable_counts_once(splat_ls, options, count):
+    splat_ls.write({f"m{number}/main.tf": 'variable "v" {}\nmodule "m" { source = var.v }\n' for number in range(100)})
+    calls = [f'module "{name}" {{\n  source = "./{name[:2]}"\n  v = 1\n}}\n' for name in ("m1", "m1_again", "m2")]
+    splat_ls.write({"main.tf": "".join(calls)})
+    assert f" Skipped {count} called modules whose " in splat_ls(f"check {options}").out
 
 
 def test_a_new_baseline_may_be_incomplete(splat_ls):
