@@ -18,6 +18,26 @@ resource "aws_s3_bucket" "a" {
   }
 }
 
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = try(var.null_object, [])
+#>                 ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null: `try` only falls back for a missing value, not for null
+#> unsafe: Use `var.null_object[*]`
+    content { index_document = var.null_object.name }
+  }
+}
+
+resource "aws_kms_key" "key" {}
+resource "aws_s3_bucket" "a" {
+  for_each = toset(["logs"])
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    content { index_document = "${each.key}/${aws_kms_key.key.id}" }
+  }
+}
+
 ### So does a body that reads one of the object's own attributes
 resource "aws_s3_bucket" "a" {
   dynamic "website" {
@@ -51,6 +71,34 @@ output "a" { value = "%{for o in var.null_object}${o.name}%{endfor}" }
 #>                               ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> unsafe: Use `var.null_object[*]`
 #>                                                 ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `name`
+
+variable "cache" {
+  type    = object({ enabled = bool, log = optional(object({ enabled = bool })) })
+  default = null
+}
+resource "other_thing" "a" {
+  dynamic "cache" {
+    for_each = var.cache
+#>             ^^^^^^^^^ warning fails-by-default: Fails when `var.cache` is null
+#> unsafe: Use `var.cache[*]`
+    content { enabled = cache.value.enabled }
+  }
+}
+
+variable "environment" {
+  type    = object({ variables = map(string) })
+  default = null
+}
+resource "aws_lambda_function" "a" {
+  dynamic "environment" {
+    for_each = var.environment
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.environment` is null
+#> unsafe: Use `var.environment[*]`
+    content { variables = environment.value.variables }
+#>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `var.environment` is one object, so `for_each` iterates over its attributes
+#> unsafe: Use `var.environment[*]` in `for_each`
+  }
+}
 
 ### A loop that only reads an attribute becomes a splat
 output "a" { value = [for o in var.null_object : o.name] }
@@ -135,7 +183,40 @@ variable "pool" {
 output "a" { value = { for k, v in var.pool : k => v if v != null } }
 #>                                 ^^^^^^^^ warning fails-by-default: Fails when `var.pool` is null
 
-### A name that the members have too may be theirs
+### A block may use its iterator under a wrong name
+resource "aws_autoscaling_group" "a" {
+  dynamic "tag" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+    content { key = each.key }
+#>                  ^^^^^^^^ error wrong-instance-key: `each.key` only exists in a block with `for_each`
+#> unsafe: Use `tag.key`
+  }
+}
+
+### A name that the members can have too may be theirs
+variable "sizes" {
+  type    = object({ default = map(string), spot = map(string) })
+  default = null
+}
+output "a" { value = [for m in var.sizes : lookup(m, "default", "small")] }
+#>                             ^^^^^^^^^ warning fails-by-default: Fails when `var.sizes` is null
+#> unsafe: Use `coalesce(var.sizes, {})`
+
+variable "records" {
+  type    = object({ name = object({ name = string }), web = object({ name = string }) })
+  default = null
+}
+resource "other_thing" "a" {
+  dynamic "record" {
+    for_each = var.records
+#>             ^^^^^^^^^^^ warning fails-by-default: Fails when `var.records` is null
+#> unsafe: Use `coalesce(var.records, {})`
+    content { name = record.value.name }
+  }
+}
+
 variable "records" {
   type    = object({ name = object({ name = string }), web = object({ name = string }) })
   default = null
