@@ -59,8 +59,7 @@ def with_former_codes(finding: Finding, reported: ReportedViolation, settings: S
     """
     former = tuple(_former_codes(reported))
     severity = _inherited_severity(reported, former, settings) or finding.severity
-    overlapping = (*_overlapping_codes(reported.violation), *_displaced_legacy_codes(reported))
-    return replace(finding, severity=severity, former_codes=(*former, *overlapping))
+    return replace(finding, severity=severity, former_codes=(*former, *_overlapping_codes(reported.violation)))
 
 
 def _inherited_severity(reported: ReportedViolation, former: Sequence[str], settings: Settings) -> Severity | None:
@@ -110,6 +109,9 @@ def _overlapping_codes(violation: Violation) -> Iterator[str]:
     sites = [FailureSite(attribute, failure) for failure in violation.explains]
     if isinstance(violation.subject, FailureSite):
         sites = [violation.subject]
+    if violation.is_inferred_from_use and isinstance(violation.subject, Splat) and violation.subject.site.is_legacy:
+        # Such a splat is merely legacy if nothing shows that its source is a map: `var.untyped.*.id`.
+        yield "legacy-splat-index" if violation.subject.site.rest else "legacy-splat"
     if violation.is_wrong_shape and any(map(_seemed_to_read_key, splats(violation.context))):
         # The code that uses such a splat used to get the finding: `contains(map_of_lists[*].name, "a")`.
         yield from _TYPE_ERRORS.values()
@@ -121,19 +123,6 @@ def _overlapping_codes(violation: Violation) -> Iterator[str]:
         if missing_instance(site):
             # The finding moves to or from `fails-when-off` whenever the default of the switch changes.
             yield "fails-when-off"
-
-
-def _displaced_legacy_codes(reported: ReportedViolation) -> Iterator[str]:
-    """Yields the code that `var.untyped.*.id` had up to 0.10, before a `for_each` could show that its source is a map.
-
-    Ignore comments and baselines accept that code.
-    Settings don't, because turning off `legacy-splat` would then hide a mistake that's reported for `[*]`.
-    """
-    splat = reported.violation.subject
-    if reported.rule.code != "map-splat" or not isinstance(splat, Splat):
-        return
-    if splat.site.is_legacy and splat.site.each_steps and not splat.source_value.is_map:
-        yield "legacy-splat-index" if splat.site.rest else "legacy-splat"
 
 
 def _older_codes(code: str, violation: Violation) -> Iterator[str]:

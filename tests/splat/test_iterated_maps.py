@@ -1,6 +1,8 @@
 """A `for_each` shows that a value of unknown type is a map. `rules/cases/iterated_maps.hcl` shows the findings."""
 
+import cProfile
 import json
+import pstats
 
 import pytest
 
@@ -137,3 +139,16 @@ def test_the_finding_follows_an_override(splat_ls, tmp_path):
     assert main.codes == ["map-splat"]
     other.replace("triggers_replace = 1", "for_each = {}")
     assert main.codes == []
+
+
+def test_the_work_is_linear_in_the_number_of_splats(splat_ls):
+    def calls_for(count):
+        splats = "concat(each.value.ids, local.repos[*].a, local.repos[*].b)"
+        blocks = [f'module "m{n}" {{\n  for_each = local.repos\n  ids = {splats}\n}}\n' for n in range(count)]
+        splat_ls.write({"main.tf": REPOS + "".join(blocks)})
+        with cProfile.Profile() as profile:
+            assert len(findings(splat_ls, "--select map-splat")) == 2 * count
+        return pstats.Stats(profile).total_calls
+
+    calls_for(1)  # The first check also imports the rules.
+    assert calls_for(40) < 4.5 * calls_for(10)

@@ -274,7 +274,9 @@ class _Validator:
         """Returns the pattern violations and the failures of an attribute. `uses_defaults` adds those of the plan."""
         problems = []
         for reported in pattern_violations(attribute, self._rules):
-            if reported.is_mistake:
+            # Skip a mistake that's inferred from use, because it's only reported once the code has no other failure.
+            # For example, `toset` repairs `for_each = var.untyped[*].id`, and a `map-splat` then adds `values`.
+            if reported.is_mistake and not reported.violation.is_inferred_from_use:
                 context = reported.violation.context.unwrapped
                 problems.append(_Problem(reported.rule.code, context, is_independent=_is_flat_set_in_for_each(context)))
         problems += _failures(attribute, failure_sites(attribute), "any caller")

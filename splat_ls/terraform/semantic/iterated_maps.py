@@ -51,7 +51,7 @@ def block_iterating_over(module: Module, reference: Expression) -> str | None:
 
 
 def _for_each_arguments(module: Module, address: str) -> Mapping[Hashable, Sequence[PlacedAttribute]]:
-    """Returns the `for_each` of such blocks for the references that start with `address`, by their `resolved_path`."""
+    """Returns each `for_each` that shows `address` or a part of it to be a map, by that value's `resolved_path`."""
     # Read the blocks as written, without their module, so that trying a fix in one block doesn't repeat the search.
     # Otherwise, 200 blocks that each have a splat of `address` take a minute to check.
     no_module = Module.of({})

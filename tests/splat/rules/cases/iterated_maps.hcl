@@ -75,6 +75,12 @@ resource "terraform_data" "a" {
 }
 output "a" { value = var.any[*].team }
 
+resource "terraform_data" "a" {
+  for_each = var.any
+  input    = lookup(var.tags, "team", each.value)
+}
+output "a" { value = var.any[*].team }
+
 ### A splat that reads no attribute, or has a fallback, may work
 resource "terraform_data" "a" {
   for_each = var.any
@@ -93,6 +99,30 @@ resource "terraform_data" "a" {
 resource "aws_instance" "a" { ami = var.any[*].ami }
 #>                                  ^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
 #> guess: Use `var.any[0].ami` (only the first)
+
+### The error keeps its repair
+resource "terraform_data" "a" {
+  for_each = var.any
+  input    = each.value.name
+}
+resource "terraform_data" "b" { for_each = var.any[*].name }
+#>                                         ^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(var.any[*].name)`
+
+### An empty map is only a placeholder
+variable "groups" { default = {} }
+resource "terraform_data" "a" {
+  for_each = var.groups
+  input    = each.value.name
+}
+resource "terraform_data" "b" {
+  count = length(var.groups)
+  input = join(",", var.groups[*].name)
+#>                  ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is used in `for_each`, so it's a map, not a list
+#> manual: Use `values(var.groups)[*].name`
+#> manual: Use `[for o in var.groups : o.name]`
+#> manual: Use `var.groups[count.index].name`
+}
 
 ### A written value decides
 variable "groups" { default = { name = { name = "a" } } }
