@@ -18,7 +18,7 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.nulls import null_filter_fix, refuses_null
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
-from splat_ls.lint.heuristics.single_objects import is_taken_for_list
+from splat_ls.lint.heuristics.forgotten_splat import lacks_splat
 from splat_ls.lint.heuristics.switches import has_at_most_one, is_switch
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
@@ -98,7 +98,9 @@ def null_collection_fix(context: NodeContext) -> Fix | None:
     """Returns the fix that turns null into an empty collection, as in `length(coalesce(var.names, []))`."""
     # Give an object that's taken for a list its `[*]`, because `coalesce` would keep iterating over its attributes.
     # For example, a `dynamic` block with `for_each = coalesce(var.site, {})` makes one block for each attribute.
-    if is_taken_for_list(context):
-        return as_unsafe(replace_node(context, f"{before_splat(context.expression, context.source_text)}[*]"))
+    needs_splat = lacks_splat(context)
+    if needs_splat is not Tristate.NO:
+        fix = replace_node(context, f"{before_splat(context.expression, context.source_text)}[*]")
+        return as_unsafe(fix) if needs_splat is Tristate.YES else fix
     empty = "{}" if context.value().is_map else "[]"
     return as_unsafe(replace_node(context, f"coalesce({context.text}, {empty})", is_equivalent=True))

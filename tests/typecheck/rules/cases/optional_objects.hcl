@@ -27,14 +27,14 @@ resource "aws_s3_bucket" "a" {
   }
 }
 
-resource "aws_kms_key" "key" {}
+variable "key" { type = string }
 resource "aws_s3_bucket" "a" {
   for_each = toset(["logs"])
   dynamic "website" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> unsafe: Use `var.null_object[*]`
-    content { index_document = "${each.key}/${aws_kms_key.key.id}" }
+    content { index_document = "${each.key}/${var.key}" }
   }
 }
 
@@ -72,6 +72,17 @@ output "a" { value = "%{for o in var.null_object}${o.name}%{endfor}" }
 #> unsafe: Use `var.null_object[*]`
 #>                                                 ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `name`
 
+resource "aws_s3_bucket" "a" {
+  dynamic "website" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+    content { index_document = each.value.name }
+#>                             ^^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+  }
+}
+
+### The fix is manual if the code may also work as it is
 variable "cache" {
   type    = object({ enabled = bool, log = optional(object({ enabled = bool })) })
   default = null
@@ -80,7 +91,7 @@ resource "other_thing" "a" {
   dynamic "cache" {
     for_each = var.cache
 #>             ^^^^^^^^^ warning fails-by-default: Fails when `var.cache` is null
-#> unsafe: Use `var.cache[*]`
+#> manual: Use `var.cache[*]`
     content { enabled = cache.value.enabled }
   }
 }
@@ -93,12 +104,20 @@ resource "aws_lambda_function" "a" {
   dynamic "environment" {
     for_each = var.environment
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.environment` is null
-#> unsafe: Use `var.environment[*]`
+#> manual: Use `var.environment[*]`
     content { variables = environment.value.variables }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `var.environment` is one object, so `for_each` iterates over its attributes
 #> unsafe: Use `var.environment[*]` in `for_each`
   }
 }
+
+variable "environment" {
+  type    = object({ variables = map(string) })
+  default = null
+}
+output "a" { value = [for e in var.environment : e.variables] }
+#>                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.environment` is null
+#> manual: Use `var.environment[*]`
 
 ### A loop that only reads an attribute becomes a splat
 output "a" { value = [for o in var.null_object : o.name] }
@@ -200,9 +219,25 @@ variable "sizes" {
   type    = object({ default = map(string), spot = map(string) })
   default = null
 }
-output "a" { value = [for m in var.sizes : lookup(m, "default", "small")] }
-#>                             ^^^^^^^^^ warning fails-by-default: Fails when `var.sizes` is null
+output "a" { value = { for pool, m in var.sizes : pool => lookup(m, "default", "small") } }
+#>                                    ^^^^^^^^^ warning fails-by-default: Fails when `var.sizes` is null
 #> unsafe: Use `coalesce(var.sizes, {})`
+
+variable "sizes" {
+  type    = object({ default = map(string), spot = map(string) })
+  default = null
+}
+resource "other_thing" "a" {
+  dynamic "pool" {
+    for_each = var.sizes
+#>             ^^^^^^^^^ warning fails-by-default: Fails when `var.sizes` is null
+#> unsafe: Use `coalesce(var.sizes, {})`
+    content {
+      name = pool.key
+      size = pool.value["default"]
+    }
+  }
+}
 
 variable "records" {
   type    = object({ name = object({ name = string }), web = object({ name = string }) })
