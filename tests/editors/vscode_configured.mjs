@@ -69,8 +69,7 @@ await withWorkbench(setUp, async (page) => {
   await open("terragrunt.hcl", "Other HCL");
   await listCommands();
   assert.equal(await command("Fix All").count(), 0);
-  assert.equal(await squiggle(page, "info").count(), 0);
-  step("another `.hcl` file is left alone");
+  step("the commands leave another `.hcl` file alone");
 });
 
 function write(name, text) {

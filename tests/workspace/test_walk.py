@@ -136,6 +136,12 @@ def test_no_submodule_is_searched_unless_git_reads_it(repository: Path, text: st
     assert walked(repository) == ["a.tf"]
 
 
+def test_a_pipe_called_gitmodules_is_not_read(repository: Path) -> None:
+    write(repository, {"a.tf": ""})
+    os.mkfifo(repository / ".gitmodules")
+    assert walked(repository) == ["a.tf"]
+
+
 @pytest.mark.parametrize(("target", "submodule"), [("../other", "link"), ("..", "link/other"), (".", "link")])
 def test_a_submodule_behind_a_link_is_skipped(repository: Path, target: str, submodule: str) -> None:
     write(repository, {"a.tf": "", "../other/b.tf": "", ".gitmodules": f'[submodule "m"]\npath = {submodule}\n'})
