@@ -110,7 +110,8 @@ def _overlapping_codes(violation: Violation) -> Iterator[str]:
     if isinstance(violation.subject, FailureSite):
         sites = [violation.subject]
     if violation.is_inferred_from_use and isinstance(violation.subject, Splat) and violation.subject.site.is_legacy:
-        # Such a splat is merely legacy if nothing shows that its source is a map: `var.untyped.*.id`.
+        # Accept the legacy code too, because the splat has that code until a `for_each` shows that its source is a map.
+        # Up to 0.10, `var.untyped.*.id` was always a `legacy-splat`.
         yield "legacy-splat-index" if violation.subject.site.rest else "legacy-splat"
     if violation.is_wrong_shape and any(map(_seemed_to_read_key, splats(violation.context))):
         # The code that uses such a splat used to get the finding: `contains(map_of_lists[*].name, "a")`.
