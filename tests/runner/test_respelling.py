@@ -44,6 +44,9 @@ def aliases(attribute, new_local):
 
 
 def hoisted(attribute, new_local):
+    # One detour does matter: a `for_each` only shows that YAML data is a map if it has the splat's own reference.
+    if attribute.root.text == "local.repos":
+        return
     if repetition_of(attribute.placed) or attribute.placed.blocks[0].type == "locals":
         yield TextEdit(attribute.root.span(), new_local(attribute.root.text))
 

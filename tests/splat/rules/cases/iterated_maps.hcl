@@ -37,6 +37,13 @@ output "same" { value = join(",", var.any["zones"][*].name) }
 output "other" { value = var.any.hosts[*].name }
 output "whole" { value = var.any[*].name }
 
+locals { alias = var.any }
+resource "terraform_data" "a" {
+  for_each = local.alias
+  input    = each.value.name
+}
+output "a" { value = var.any[*].name }
+
 ### A null default keeps its fallback
 variable "groups" { default = null }
 resource "terraform_data" "a" {
