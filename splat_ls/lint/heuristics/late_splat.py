@@ -1,0 +1,79 @@
+"""Recognizes a star that comes too late, as in `var.hosts.name[*]` for `var.hosts[*].name`.
+
+Merely adding the missing star would pass validation, but `var.hosts[*].name[*]` is a list of lists.
+"""
+
+from __future__ import annotations
+
+from splat_ls.base.record import Record
+from splat_ls.hcl.evaluate.evaluate import apply_steps
+from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, Traversal, legacy_end
+from splat_ls.hcl.syntax.unparse import equivalent_steps
+from splat_ls.hcl.value.value import Nullness, Value
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.splat_site import SplatRole, role_of
+
+
+class LateSplat(Record):
+    """What to write after a list's missing `[*]`, if a later star isn't known to follow a list.
+
+    The author has to decide what that star is for, so the fixes for all elements are manual.
+    """
+
+    steps: str
+    """The steps that the author probably means: `.disk.size` for `var.hosts.disk[*].size`."""
+    other_steps: str | None = None
+    """The less likely reading, if there is one: `.disk[*].size`."""
+    is_misplaced: bool = False
+    """Whether `steps` leaves out the later star."""
+
+
+def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -> LateSplat | None:
+    """Examines the stars after step number `at`, which is applied to a list instead of each `element`.
+
+    Returns None if there are no such stars, or if each of them surely follows a list.
+    """
+    kept = equivalent_steps(node, context.source_text, at)
+    doubtful = None
+    value = element
+    for index, step in enumerate(node.steps[at:], start=at):
+        if not isinstance(step, FullSplatStep | LegacySplatStep):
+            value = apply_steps(value, (step,), context.scope)
+            continue
+        if isinstance(step, LegacySplatStep) and legacy_end(node.steps, index) < len(node.steps):
+            # Keep a legacy star that an index follows, because the index applies to the list that the star makes.
+            # For example, `disk.*.size[0]` is the first size, but `disk.size[0]` indexes a number.
+            return doubtful if value.is_sequence else LateSplat(kept)
+        if value.is_sequence:
+            value = value.each
+            continue
+
+        moved = _without_star(node, context.source_text, at, star=index)
+        is_optional = value.null is Nullness.DEFAULT
+        if step is node.steps[-1]:
+            if is_optional and context.consuming_function == "flatten":
+                # Keep a last star that filters out nulls, as in `flatten(var.hosts[*].gpu[*])`.
+                return LateSplat(kept, other_steps=moved)
+            # Move any other last star, even after an unknown type, because a list would need no star there.
+            return LateSplat(moved, other_steps=kept if is_optional else None, is_misplaced=True)
+
+        role = role_of(value, node.steps[index + 1 :])
+        if role is SplatRole.MAP:
+            # Keep the star after a map of objects, because the next step would otherwise become a key of the map.
+            # For example, `disks_by_name[*].size` doesn't mean `disks_by_name["size"]`.
+            return LateSplat(kept)
+        if role is SplatRole.SINGLE and not is_optional:
+            return LateSplat(moved, other_steps=kept, is_misplaced=True)
+        # This star may be needed, because it guards an optional object or follows an unknown type.
+        # Go on, because a later star may be the misplaced one, as in `var.hosts.gpu[*].model[*]`.
+        doubtful = doubtful or LateSplat(kept, other_steps=moved)
+    return doubtful
+
+
+def _without_star(node: Traversal, text: str, at: int, *, star: int) -> str:
+    """Returns the code of the steps from number `at` on, except for number `star`."""
+    steps = equivalent_steps(node, text, at, star) + equivalent_steps(node, text, star + 1)
+    gap = text[node.steps[star - 1].end : node.steps[star].start]
+    # Move a comment along with its star, because a fix that loses a comment isn't offered.
+    # For example, `var.hosts.name /* all */ [*]` becomes `var.hosts[*] /* all */ .name`.
+    return gap + steps if gap.strip() else steps
