@@ -76,3 +76,25 @@ output "attributes" { value = { for k, v in var.site : k => upper(v) } }
     assert outputs(tmp_path) == {"pages": [], "attributes": {}}
     splat_ls.write({"terraform.tfvars": 'site = { index = "a", error = "b" }'})
     assert outputs(tmp_path) == {"pages": ["A"], "attributes": {"index": "A", "error": "B"}}
+
+
+@pytest.mark.engine
+def test_the_repair_of_null_keeps_each_value(splat_ls, tmp_path):
+    module = """\
+variable "host" {
+  type    = object({ name = string, port = number })
+  default = null
+}
+variable "maps" {
+  type    = object({ a = map(any), b = map(any) })
+  default = null
+}
+output "host" { value = { for k, v in var.host : k => v } }
+output "maps" { value = { for k, v in var.maps : k => v } }
+"""
+    splat_ls.write({"main.tf": module})
+    splat_ls("fix --unsafe")
+    assert outputs(tmp_path) == {"host": {}, "maps": {}}
+    values = {"host": {"name": "web", "port": 80}, "maps": {"a": {"k": "x"}, "b": {"k": 2}}}
+    splat_ls.write({"terraform.tfvars.json": json.dumps(values)})
+    assert outputs(tmp_path) == values

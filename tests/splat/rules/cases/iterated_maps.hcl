@@ -52,7 +52,7 @@ resource "terraform_data" "a" {
 }
 output "a" { value = var.groups[*].name }
 #>                   ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is used in `for_each`, so it's a map, not a list
-#> manual: Use `values(coalesce(var.groups, {}))[*].name`
+#> manual: Use `values(merge(var.groups, {}))[*].name`
 
 ### A `dynamic` block and an `import` also take lists
 resource "aws_instance" "a" {

@@ -76,7 +76,8 @@ resource "aws_s3_bucket" "a" {
   dynamic "website" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
-#> unsafe: Use `var.null_object[*]`
+#> manual: Use `var.null_object[*]`
+#> manual: Use `coalesce(var.null_object, {})`
     content { index_document = each.value.name }
 #>                             ^^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
   }
@@ -92,6 +93,7 @@ resource "other_thing" "a" {
     for_each = var.cache
 #>             ^^^^^^^^^ warning fails-by-default: Fails when `var.cache` is null
 #> manual: Use `var.cache[*]`
+#> manual: Use `merge(var.cache, {})`
     content { enabled = cache.value.enabled }
   }
 }
@@ -118,6 +120,7 @@ variable "environment" {
 output "a" { value = [for e in var.environment : e.variables] }
 #>                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.environment` is null
 #> manual: Use `var.environment[*]`
+#> manual: Use `coalesce(var.environment, {})`
 
 ### A loop that only reads an attribute becomes a splat
 output "a" { value = [for o in var.null_object : o.name] }
@@ -201,6 +204,7 @@ variable "pool" {
 }
 output "a" { value = { for k, v in var.pool : k => v if v != null } }
 #>                                 ^^^^^^^^ warning fails-by-default: Fails when `var.pool` is null
+#> unsafe: Use `merge(var.pool, {})`
 
 ### A block may use its iterator under a wrong name
 resource "aws_autoscaling_group" "a" {
@@ -266,6 +270,7 @@ variable "records" {
 }
 output "a" { value = [for k, o in var.records : o.name if k == "web"] }
 #>                                ^^^^^^^^^^^ warning fails-by-default: Fails when `var.records` is null
+#> unsafe: Use `merge(var.records, {})`
 
 ### A map isn't one object
 variable "labels" {
@@ -278,6 +283,78 @@ resource "aws_s3_bucket" "a" {
 #>             ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
 #> unsafe: Use `coalesce(var.labels, {})`
     content {
+    }
+  }
+}
+
+### Code that uses the key may visit the attributes
+variable "x" {
+  type    = object({ on = bool, logs = map(bool) })
+  default = null
+}
+output "a" { value = [for k, v in var.x : k if try(v.on, v)] }
+#>                                ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> manual: Use `var.x[*]`
+#> manual: Use `merge(var.x, {})`
+
+variable "x" {
+  type    = object({ on = bool, logs = map(bool) })
+  default = null
+}
+resource "other_thing" "a" {
+  dynamic "site" {
+    for_each = var.x
+#>             ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> manual: Use `var.x[*]`
+#> manual: Use `merge(var.x, {})`
+    content {
+      name = site.key
+      on   = try(site.value.on, site.value)
+    }
+  }
+}
+
+### So may content with a misnamed iterator or a syntax error
+variable "x" {
+  type    = object({ cpu = object({ max = number }) })
+  default = null
+}
+resource "other_thing" "a" {
+  dynamic "site" {
+    for_each = var.x
+#>             ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> manual: Use `var.x[*]`
+#> manual: Use `coalesce(var.x, {})`
+    content {
+      max = each.value.max
+#>          ^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
+#> unsafe: Use `site.value.max`
+    }
+  }
+}
+
+resource "other_thing" "a" {
+  dynamic "site" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]`
+#> manual: Use `coalesce(var.null_object, {})`
+    content {
+      name = upper(site.value
+#>                      ^^^^^ error syntax-error: A `(` isn't closed, expected `)`
+    }
+  }
+}
+
+resource "other_thing" "a" {
+  dynamic "site" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]`
+#> manual: Use `coalesce(var.null_object, {})`
+    content {
+      name: site.value
+#>    ^^^^^^^^^^^^^^^^ error syntax-error: Expected `name = value` or a block
     }
   }
 }

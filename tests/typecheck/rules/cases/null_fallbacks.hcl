@@ -1,0 +1,123 @@
+### `merge` keeps attributes that may differ in type
+variable "x" {
+  type    = object({ name = string, port = number })
+  default = null
+}
+output "a" { value = values(var.x) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `merge(var.x, {})`
+
+variable "x" {
+  type    = object({ a = map(any), b = map(any) })
+  default = null
+}
+output "a" { value = values(var.x) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `merge(var.x, {})`
+
+variable "x" {
+  type    = object({ a = list(string), b = list(number) })
+  default = null
+}
+output "a" { value = flatten(values(var.x)) }
+#>                                  ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `merge(var.x, {})`
+
+variable "x" {
+  type    = object({ name = string, port = number })
+  default = null
+}
+locals { x = try(var.x, {}) }
+output "a" { value = values(local.x) }
+#>                          ^^^^^^^ warning fails-by-default: Fails when `local.x` is null: `try` only falls back for a missing value, not for null
+#> unsafe: Use `merge(local.x, {})`
+
+### `coalesce` stays where all members have one type
+variable "x" {
+  type    = object({ a = number, b = number })
+  default = null
+}
+output "a" { value = values(var.x) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `coalesce(var.x, {})`
+
+variable "x" {
+  type    = map(any)
+  default = null
+}
+output "a" { value = values(var.x) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `coalesce(var.x, {})`
+
+variable "x" {
+  type    = tuple([string, string])
+  default = null
+}
+output "a" { value = length(var.x) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+#> unsafe: Use `coalesce(var.x, [])`
+
+### A tuple of several types gets no fix
+variable "x" {
+  type    = tuple([string, number])
+  default = null
+}
+output "a" { value = concat(var.x, [2]) }
+#>                          ^^^^^ warning fails-by-default: Fails when `var.x` is null
+
+variable "x" {
+  type    = tuple([object({ id = string }), object({ id = number })])
+  default = null
+}
+output "a" { value = var.x[*].id }
+#>                   ^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.x` is null
+
+### The repair of a map's splat keeps the types too
+variable "x" {
+  type    = object({ a = object({ id = string }), b = object({ id = number }) })
+  default = null
+}
+output "a" { value = var.x[*].id }
+#>                   ^^^^^^^^^^^ warning map-splat: `var.x` is an object, not a list
+#> manual: Use `values(merge(var.x, {}))[*].id`
+
+### A map of unknown type may be such an object
+variable "x" { default = null }
+resource "terraform_data" "a" {
+  for_each = var.x
+  input    = each.value.id
+}
+output "a" { value = var.x[*].id }
+#>                   ^^^^^^^^^^^ warning map-splat: `var.x` is used in `for_each`, so it's a map, not a list
+#> manual: Use `values(merge(var.x, {}))[*].id`
+
+### The advice at a call suits the other callers too
+module "c" {
+  source = "./c"
+  x      = null
+#>         ^^^^ warning fails-by-default: This makes the module's `output.a` fail: `var.x` is null
+#> There, use `merge(var.x, {})`
+}
+#- c/main.tf
+variable "x" { type = object({ a = map(any), b = map(any) }) }
+output "a" { value = values(var.x) }
+
+module "c" {
+  source = "./c"
+  x      = null
+#>         ^^^^ warning fails-by-default: This makes the module's `output.a` fail: `try(var.x, {})` is null, and `try` only falls back for a missing value, not for null
+#> There, use `merge(try(var.x, {}), {})`
+}
+#- c/main.tf
+variable "x" { type = object({ name = string, port = number }) }
+output "a" { value = values(try(var.x, {})) }
+
+module "c" {
+  source = "./c"
+  x      = null
+#>         ^^^^ warning fails-by-default: This makes the module's `output.a` fail: `try(var.x, {})` is null, and `try` only falls back for a missing value, not for null
+#> There, use `merge(try(var.x, {}), {})`
+}
+#- c/main.tf
+variable "x" { type = any }
+output "a" { value = values(try(var.x, {})) }
