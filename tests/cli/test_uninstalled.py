@@ -52,16 +52,23 @@ def test_the_summary(splat_ls, files, sentence):
         ('source = var.v\nfor_each = toset(["a"])', True),
         ("source = local.fixed", False),
         ('source = "./app"\ncount = length(var.v)', False),
-        ('source = "${path.module}/app"\ncount = length(var.v)', False),
+        ('source = "${path.module}/app"', True),
+        ('source = yamldecode(file("sources.yaml")).net', True),
+        ("source = local.fixed\nversion = 5.1", False),
         ("count = length(var.v)", False),
     ],
 )
-def test_a_call_that_reads_a_variable(splat_ls, arguments, is_counted):
+def test_a_call_that_cannot_be_evaluated(splat_ls, arguments, is_counted):
     declarations = 'variable "v" { default = "./app" }\nlocals {\n  from_variable = var.v\n  fixed = "./app"\n}\n'
     splat_ls.write({"main.tf": f'{declarations}module "m" {{\n{arguments}\n}}\n', "app/main.tf": ""})
     ran = splat_ls("check --strict main.tf")
-    sentence = " Skipped 1 called module whose `source` or `version` reads a variable." if is_counted else ""
+    sentence = " Skipped 1 called module whose `source` or `version` couldn't be evaluated." if is_counted else ""
     assert (ran.status, ran.out, ran.err) == (0, f"No findings in 1 file.{sentence}\n", "")
+
+
+def test_a_half_typed_source_is_not_counted(splat_ls):
+    splat_ls.write({"main.tf": 'module "m" {\n  source =\n}\n'})
+    assert splat_ls("check --ignore syntax-error").out == "No findings in 1 file. 1 file couldn't be read in full.\n"
 
 
 @pytest.mark.parametrize(("options", "count"), [("main.tf", 2), ("--jobs 2", 100)])

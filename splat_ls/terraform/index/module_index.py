@@ -20,7 +20,7 @@ from splat_ls.hcl.syntax.items import Block, PlacedAttribute, Section, attribute
 from splat_ls.hcl.syntax.nodes import Expression
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.scope import Names, Scope
-from splat_ls.hcl.value.value import Value, unknown_value
+from splat_ls.hcl.value.value import UNKNOWN, Value, unknown_value
 from splat_ls.terraform.index.data_tree import holds_values, is_unreadable, may_declare_more
 from splat_ls.terraform.index.declaration import (
     LABELS,
@@ -98,6 +98,14 @@ class ModuleIndex:
                 yield ModuleCall(name, source)
             elif isinstance(version, str):
                 yield ModuleCall(name, source, version)
+
+    def skipped_calls(self) -> Iterator[Declaration]:
+        """Yields the module calls whose `source` or `version` can't be evaluated, such as `"${path.module}/net"`."""
+        for address in self.addresses:
+            if address.startswith("module.") and (call := self.declaration(address)):
+                arguments = filter(None, (call.expression("source"), call.expression("version")))
+                if any(self._constant(argument).data is UNKNOWN for argument in arguments):
+                    yield call
 
     def _constant(self, node: Expression | None, seen: tuple[str, ...] = ()) -> Value:
         """Evaluates a call's `source` or `version`, using only literals and locals.
