@@ -1,4 +1,4 @@
-"""Runs the rules about names, which look up declarations instead of evaluating expressions.
+"""Runs the rules about names, which find mistakes by looking up declarations.
 
 They run apart from the other rules, once for each top-level block:
 

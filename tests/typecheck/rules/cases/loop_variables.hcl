@@ -2,10 +2,12 @@
 output "a" { value = [for o in var.hosts : port] }
 #>                                         ^^^^ warning unknown-name: `port` isn't declared
 #> manual: Use `o.port`
+#> guess: Use `o`
 
 output "a" { value = [for o in var.hosts : nics[0].ip] }
 #>                                         ^^^^ warning unknown-name: `nics` isn't declared
 #> manual: Use `o.nics`
+#> guess: Use `o`
 
 output "a" { value = { for o in var.hosts : o.name => port } }
 #>                                                    ^^^^ warning unknown-name: `port` isn't declared
@@ -14,15 +16,18 @@ output "a" { value = { for o in var.hosts : o.name => port } }
 output "a" { value = [for i in aws_instance.web : id] }
 #>                                                ^^ warning unknown-name: `id` isn't declared
 #> manual: Use `i.id`
+#> guess: Use `i`
 
 output "a" { value = "%{for o in var.hosts}${port}%{endfor}" }
 #>                                           ^^^^ warning unknown-name: `port` isn't declared
 #> manual: Use `o.port`
+#> guess: Use `o`
 
 variable "vms" { default = [{ id = 1 }] }
 output "a" { value = [for o in var.vms : id] }
 #>                                       ^^ warning unknown-name: `id` isn't declared
 #> manual: Use `o.id`
+#> guess: Use `o`
 
 terraform {}
 variable "vms" { type = list(object({ root_disk = object({ size = number }) })) }
@@ -39,10 +44,12 @@ output "a" { value = [for o in var.hosts : name] }
 output "a" { value = [for o in var.hosts : "${name}:${o.port}"] }
 #>                                            ^^^^ warning unknown-name: `name` isn't declared
 #> manual: Use `var.name`
+#> guess: Use `o.name`
 
 output "a" { value = [for h in var.hosts : [for p in h.nics[*].ip : port]] }
 #>                                                                  ^^^^ warning unknown-name: `port` isn't declared
 #> manual: Use `p`
+#> guess: Use `h.port`
 
 ### The next name decides whether the element itself is meant
 variable "vms" { type = list(object({ server = string, port = number })) }
@@ -54,11 +61,18 @@ variable "vms" { type = list(object({ id = string, disk = object({ id = string }
 output "a" { value = [for o in var.vms : disk.id] }
 #>                                       ^^^^ warning unknown-name: `disk` isn't declared
 #> manual: Use `o.disk`
+#> guess: Use `o`
 
 variable "vms" { type = list(object({ id = string, labels = map(string) })) }
 output "a" { value = [for o in var.vms : labels.id] }
 #>                                       ^^^^^^ warning unknown-name: `labels` isn't declared
 #> manual: Use `o.labels`
+#> guess: Use `o`
+
+variable "vms" { type = list(object({ server = string, port = number })) }
+output "a" { value = [for h in var.vms : server["port"]] }
+#>                                       ^^^^^^ warning unknown-name: `server` isn't declared
+#> manual: Use `h`
 
 ### A shadowed variable isn't advised
 output "a" { value = [for o in var.hosts : [for o in o.nics : [o.ip, port]]] }
@@ -75,5 +89,6 @@ locals {
   a = [for o in var.hosts : port]
 #>                          ^^^^ warning unknown-name: `port` isn't declared
 #> manual: Use `o.port` (fixes 2 uses)
+#> guess: Use `o`
   b = [for o in var.any : port]
 }
