@@ -18,6 +18,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 
 from splat_ls.base.record import replace
 from splat_ls.hcl.syntax.nodes import Step, Tuple, has_splat
+from splat_ls.hcl.value.failure import Stops
 from splat_ls.hcl.value.guard import GuardKind
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.absence import is_absence
@@ -29,6 +30,7 @@ from splat_ls.lint.failures.unexpected_failures import unexpected_failures
 from splat_ls.lint.fixes.brackets import bracket_fixes
 from splat_ls.lint.fixes.fix import Candidate, CauseFix, Fix, as_unsafe
 from splat_ls.lint.fixes.replace import replace_node
+from splat_ls.lint.heuristics.forgotten_splat import lacks_splat
 from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.lint.messages.phrases import as_clause, attribute_name
 from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, Violation
@@ -231,9 +233,14 @@ def _cause_fixes(site: FailureSite, at_the_use: Iterable[Candidate]) -> Iterator
         # For `host => name`, it's the attribute of `host` that should be the key.
         yield from at_the_use
         return
+    may_work = site.failure.stops < Stops.WITH_ANY_ELEMENT
     if cause.kind is CauseKind.BRACKETS and isinstance(cause.context.node, Tuple):
         yield from (CauseFix(cause.context, fix) for fix in bracket_fixes(cause.context, cause.context.node))
     elif cause.kind is CauseKind.EMPTY_FALLBACK:
+        yield CauseFix(cause.context, replace_node(cause.context, cause.repair))
+    elif cause.kind is CauseKind.ONE_OBJECT and may_work and lacks_splat(cause.context) is Tristate.UNKNOWN:
+        # Leave a doubtful `[*]` to the author, unless the block surely fails without it.
+        # For example, a block that reads `tag.key` and `try(tag.value.name, tag.value)` may visit the attributes.
         yield CauseFix(cause.context, replace_node(cause.context, cause.repair))
     elif cause.kind is CauseKind.NESTED_LISTS and is_nested_by_other_mistake(cause.context):
         return  # `flatten` would only hide that mistake.

@@ -15,7 +15,7 @@ from splat_ls.terraform.semantic.splat_site import SplatRole, role_of
 
 
 class LateSplat(Record):
-    """What to write after a list's missing `[*]`, if a later star isn't known to follow a list.
+    """The steps to write after a list's missing `[*]`, if a later star isn't known to follow a list.
 
     The author has to decide what that star is for, so the fixes for all elements are manual.
     """
@@ -49,13 +49,15 @@ def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -
             continue
 
         moved = _without_star(node, context.source_text, at, star=index)
-        is_optional = value.null is Nullness.DEFAULT
+        # A value is optional if it's null by default, or if one of the elements has a literal null there.
+        is_optional = value.null is Nullness.DEFAULT or value.type.untyped
         if step is node.steps[-1]:
-            if is_optional and context.consuming_function == "flatten":
-                # Keep a last star that filters out nulls, as in `flatten(var.hosts[*].gpu[*])`.
+            # Move a last star, even after an unknown type, because no later step needs the star.
+            # The exception is in `flatten`, where the star filters out nulls: `flatten(var.hosts[*].gpu[*])`.
+            is_flattened = context.consuming_function == "flatten"
+            if is_optional and is_flattened:
                 return LateSplat(kept, other_steps=moved)
-            # Move any other last star, even after an unknown type, because a list would need no star there.
-            return LateSplat(moved, other_steps=kept if is_optional else None, is_misplaced=True)
+            return LateSplat(moved, other_steps=kept if is_optional or is_flattened else None, is_misplaced=True)
 
         role = role_of(value, node.steps[index + 1 :])
         if role is SplatRole.MAP:

@@ -236,3 +236,18 @@ resource "terraform_data" "a" {
 #> manual: Use `var.hosts[*].name`
 #> guess: Use `var.hosts[0].name[*]` (only the first)
 }
+
+### In `flatten`, a last star may filter out nulls
+locals { vms = [{ gpu = "a" }, { gpu = null }] }
+output "a" { value = flatten(local.vms.gpu[*]) }
+#>                           ^^^^^^^^^^^^^^^^ error missing-splat: `local.vms` is a list, so it has no `gpu`
+#> manual: Use `local.vms[*].gpu[*]`
+#> manual: Use `local.vms[*].gpu`
+#> guess: Use `local.vms[0].gpu[*]` (only the first)
+
+variable "vms" { type = list(any) }
+output "a" { value = flatten(var.vms.gpu[*]) }
+#>                           ^^^^^^^^^^^^^^ error missing-splat: `var.vms` is a list, so it has no `gpu`
+#> manual: Use `var.vms[*].gpu`
+#> manual: Use `var.vms[*].gpu[*]`
+#> guess: Use `var.vms[0].gpu[*]` (only the first)

@@ -121,3 +121,14 @@ module "c" {
 #- c/main.tf
 variable "x" { type = any }
 output "a" { value = values(try(var.x, {})) }
+
+### An empty set stays a set
+module "c" {
+  source = "./c"
+  x      = null
+#>         ^^^^ warning fails-by-default: This makes the module's `terraform_data.a` fail: `try(var.x, toset([]))` is null, and `try` only falls back for a missing value, not for null
+#> There, use `coalesce(try(var.x, toset([])), toset([]))`
+}
+#- c/main.tf
+variable "x" {}
+resource "terraform_data" "a" { for_each = try(var.x, toset([])) }

@@ -358,3 +358,32 @@ resource "other_thing" "a" {
     }
   }
 }
+
+### With its key, a block only gets an automatic splat if it surely fails
+resource "other_thing" "a" {
+  dynamic "tag" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]`
+    content {
+      key   = tag.key
+      value = try(tag.value.name, tag.value)
+#>                ^^^^^^^^^^^^^^ warning unknown-attribute: `var.null_object` is one object, so `for_each` iterates over its attributes (the fallback always wins)
+#> manual: Use `var.null_object[*]` in `for_each`
+    }
+  }
+}
+
+resource "other_thing" "a" {
+  dynamic "tag" {
+    for_each = var.null_object
+#>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]`
+    content {
+      key   = tag.key
+      value = tag.value.name
+#>            ^^^^^^^^^^^^^^ warning unknown-attribute: `var.null_object` is one object, so `for_each` iterates over its attributes
+#> unsafe: Use `var.null_object[*]` in `for_each`
+    }
+  }
+}
