@@ -1,6 +1,8 @@
 """A forgotten `[*]` after an optional object. `rules/cases/optional_objects.hcl` shows the advice."""
 
+import cProfile
 import json
+import pstats
 
 import pytest
 
@@ -34,6 +36,19 @@ def test_two_findings_add_one_splat(splat_ls):
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == SITE + BUCKET.replace("SOURCE", "var.site[*]")
     assert splat_ls("check").status == 0
+
+
+def test_the_work_is_linear_in_the_reads_of_a_bracketed_null(splat_ls):
+    def calls_for(count):
+        reads = "".join(f"\npage{number} = website.value.index\n" for number in range(count))
+        bucket = BUCKET.replace("SOURCE", "[var.site]").replace("index_document = website.value.index", reads)
+        splat_ls.write({"main.tf": SITE + bucket})
+        with cProfile.Profile() as profile:
+            assert "var.site[*]" in splat_ls("check").out
+        return pstats.Stats(profile).total_calls
+
+    calls_for(1)  # The first check also imports the rules.
+    assert calls_for(40) < 4.5 * calls_for(10)
 
 
 def test_convert_names_the_same_repair(splat_ls):
