@@ -89,6 +89,7 @@ def may_have_undeclared(block: Block, module: Module) -> bool:
 
 def undeclared_references(placed: PlacedAttribute, module: Module) -> Iterator[Undeclared]:
     """Yields the references in an attribute that neither the module nor a block around them declares."""
+    attribute = AttributeContext(module, placed)
     for reference in placed.attribute.used_names.references:
         root = reference.root.name
         if reference.address in module.addresses or root in BUILT_IN_ROOTS or root in iterator_names(placed):
@@ -98,7 +99,6 @@ def undeclared_references(placed: PlacedAttribute, module: Module) -> Iterator[U
         # A data source that's nested in the enclosing `check` block is declared, too.
         if reference.address in map(block_address, nested_blocks(placed.blocks[0], "data")):
             continue
-        attribute = AttributeContext(module, placed)
         if resolves_names(attribute) and not _lacks_block_name(reference, module):
             yield Undeclared(attribute, reference)
 

@@ -92,3 +92,30 @@ locals {
 #> guess: Use `o`
   b = [for o in var.any : port]
 }
+
+### A name that's used like the whole element isn't its attribute
+variable "acl" { type = list(object({ rule = string, port = number })) }
+output "a" { value = [for r in var.acl : lookup(rule, "port", 80)] }
+#>                                              ^^^^ warning unknown-name: `rule` isn't declared
+#> manual: Use `r`
+
+variable "acl" { type = list(object({ rule = string, port = number })) }
+output "a" { value = [for r in var.acl : merge(rule, {})] }
+#>                                             ^^^^ warning unknown-name: `rule` isn't declared
+#> manual: Use `r`
+
+variable "acl" { type = list(object({ rule = string, port = number })) }
+output "a" { value = [for r in var.acl : rule if rule.port > 0] }
+#>                                       ^^^^ warning unknown-name: `rule` isn't declared
+#> manual: Use `r` (fixes 2 uses)
+
+variable "acl" { type = list(object({ rule = string, port = number })) }
+output "a" { value = [for r in var.acl : rule[var.name]] }
+#>                                       ^^^^ warning unknown-name: `rule` isn't declared
+#> manual: Use `r`
+
+### A function that takes a string gets the attribute
+output "a" { value = [for o in var.hosts : length(name)] }
+#>                                                ^^^^ warning unknown-name: `name` isn't declared
+#> manual: Use `o.name`
+#> guess: Use `var.name`
