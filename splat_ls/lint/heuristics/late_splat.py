@@ -57,7 +57,9 @@ def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -
             is_flattened = context.consuming_function == "flatten"
             if is_optional and is_flattened:
                 return LateSplat(kept, other_steps=moved)
-            return LateSplat(moved, other_steps=kept if is_optional or is_flattened else None, is_misplaced=True)
+            # Also offer to keep a star that may have a purpose, such as accepting both a string and a list.
+            may_be_needed = is_optional or is_flattened or not value.is_single
+            return LateSplat(moved, other_steps=kept if may_be_needed else None, is_misplaced=True)
 
         role = role_of(value, node.steps[index + 1 :])
         if role is SplatRole.MAP:

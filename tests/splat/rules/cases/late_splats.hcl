@@ -251,3 +251,32 @@ output "a" { value = flatten(var.vms.gpu[*]) }
 #> manual: Use `var.vms[*].gpu`
 #> manual: Use `var.vms[*].gpu[*]`
 #> guess: Use `var.vms[0].gpu[*]` (only the first)
+
+### A last star may turn a string or a set into a list
+variable "vms" { default = [{ user = "a" }, { user = ["b", "c"] }] }
+output "a" { value = concat(var.vms.user[*]...) }
+#>                          ^^^^^^^^^^^^^^^ warning missing-splat: With its default, `var.vms` is a list, so it has no `user`
+#> manual: Use `var.vms[*].user[*]`
+
+resource "aws_instance" "keyed" { for_each = var.zones }
+output "a" { value = aws_instance.keyed.security_groups[*] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint single-value-splat: `aws_instance.keyed.security_groups` is a single value
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.keyed` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in aws_instance.keyed : k => o.security_groups[*] }` (keeps the keys)
+#> guess: Use `values(aws_instance.keyed)[*].security_groups` (all instances)
+
+### In brackets, all instances may be meant as well as the reader's own
+resource "terraform_data" "vm" {
+  count = var.size
+  input = { size = 1 }
+}
+resource "terraform_data" "a" {
+  count = var.size
+  input = flatten([terraform_data.vm.input[*].size])
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.vm` uses `count`, so it needs an index
+#> manual: Use `terraform_data.vm[count.index].input[*].size`
+#> manual: Use `terraform_data.vm[*].input.size` without the brackets
+#> manual: Use `terraform_data.vm[*].input.size`
+#> manual: Use `terraform_data.vm[*].input[*].size` without the brackets
+#> manual: Use `terraform_data.vm[*].input[*].size`
+}

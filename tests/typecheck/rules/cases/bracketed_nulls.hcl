@@ -199,6 +199,10 @@ resource "other_thing" "a" {
     content { id = site.value.id }
   }
   dynamic "site" {
+    for_each = [try(terraform_data.off[0], null)]
+    content { id = site.value.id }
+  }
+  dynamic "site" {
     for_each = [one(terraform_data.off[*])]
     content { id = site.value.id }
   }

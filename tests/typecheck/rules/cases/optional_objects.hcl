@@ -378,7 +378,7 @@ resource "other_thing" "a" {
   dynamic "tag" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
-#> manual: Use `var.null_object[*]`
+#> unsafe: Use `var.null_object[*]`
     content {
       key   = tag.key
       value = tag.value.name
@@ -387,3 +387,13 @@ resource "other_thing" "a" {
     }
   }
 }
+
+### The same goes for a loop with a key
+output "a" { value = { for i, o in var.null_object : i => o.name } }
+#>                                 ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `var.null_object[*]`
+#>                                                        ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `name`
+
+output "a" { value = [for k, o in var.null_object : o.name if k != "name"] }
+#>                                ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]`
