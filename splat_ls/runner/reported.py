@@ -23,6 +23,7 @@ from splat_ls.lint.settings import Severity
 from splat_ls.runner.calls.blame import failing_entry
 from splat_ls.runner.calls.blamed_failures import BlamedFailure, is_wrong_splat_for_any_input, without_placeholders
 from splat_ls.runner.calls.call_failures import ChildFailure
+from splat_ls.runner.wrong_shapes import wrong_shape_in
 from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.variant import World
 from splat_ls.terraform.semantic.context import AttributeContext
@@ -101,7 +102,7 @@ def at_argument(
         variables = [name for name in sorted(variables_read(caller, argument.placed)) if tfvars_files(caller, [name])]
     violation = Violation(
         argument.root,
-        f"{_blame(blamed, argument)}: {as_clause(inner.message or inner.condition)}",
+        f"{_blame(blamed, argument, reported.rule)}: {as_clause(inner.message or inner.condition)}",
         origin=failure.attribute.code_of(inner.context.node),
         span=argument.root.short_span,
         cause=child_cause,
@@ -111,11 +112,20 @@ def at_argument(
     return ReportedViolation(reported.rule, violation, severity, World.CALL, blamed=blamed)
 
 
-def _blame(blamed: BlamedFailure, argument: AttributeContext) -> str:
-    """Returns the start of the message, such as "This makes the module's `output.id` fail"."""
+def _blame(blamed: BlamedFailure, argument: AttributeContext, rule: Rule) -> str:
+    """Returns the start of the message, such as "This makes the module's `output.id` fail".
+
+    `rule` is the rule that explains the failure.
+    """
     failure = blamed.failure
     block = _failing_block(failure)
     if blamed.variable is None:
+        return f"The {block} fails"
+    for_any_caller = failure.attribute.for_any_caller(argument.module)
+    if wrong_shape_in(for_any_caller.context_of(failure.site.context.node), [rule]):
+        # Blame no variable for a shape that's wrong for any caller, because the argument only reveals that mistake.
+        # For example, if `x` has `for_each = var.names`, then `names = ["a"]` only shows that `x[*].id` surely fails.
+        # The finding still stays at the argument, because users' ignore comments and baselines refer to that place.
         return f"The {block} fails"
     is_omitted = blamed.variable != blamed.argument
     if is_omitted and is_absence(failure.site):

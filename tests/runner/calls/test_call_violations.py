@@ -18,6 +18,11 @@ resource "terraform_data" "a" {
   input = local.hosts[*].nmae%s
 }
 """
+KEYED = """\
+variable "names" { %s }
+resource "terraform_data" "x" { for_each = var.names }
+output "ids" { value = %s }
+"""
 WRAPPER = 'module "m" {\n  source = "./m"\n  on = false%s\n}\n'
 
 
@@ -38,6 +43,36 @@ def test_a_module_that_fails_for_any_caller(splat_ls):
     message = "The module's `terraform_data.a` fails: the elements have no `nmae`"
     assert found(splat_ls, "main.tf") == [("warning", "unknown-attribute", message)]
     assert splat_ls("check main.tf --fail-level warning").status == 1
+
+
+@pytest.mark.parametrize(
+    ("variable", "argument", "use", "start"),
+    [
+        ("type = set(string)", '["a"]', "terraform_data.x[*].id", "The module's `output.ids` fails:"),
+        ("type = set(string)", '["a"]', "terraform_data.x.*.id", "The module's `output.ids` fails:"),
+        ("type = set(string)", '["a"]', "terraform_data.x.id", "The module's `output.ids` fails:"),
+        ("type = set(string)", '["a"]', "[for o in terraform_data.x[*] : o.id]", "The module's `output.ids` fails:"),
+        ("type = map(object({ id = number }))", "{ a = { id = 1 } }", "var.names[*].id", "The module's `output.ids`"),
+        # With another argument, these modules would work.
+        ("type = set(string)", '["a"]', 'terraform_data.x["b"].id', "This makes"),
+        ("default = { z = 1 }", "{ b = 1 }", 'terraform_data.x["a"].id', "This makes"),
+        ("type = any", "{ a = { id = 1 } }", "var.names[*].id", "This makes"),
+    ],
+)
+def test_an_argument_is_not_blamed_for_a_wrong_shape_in_the_module(splat_ls, variable, argument, use, start):
+    splat_ls.write({"main.tf": CALL % f"names = {argument}", "m/main.tf": KEYED % (variable, use)})
+    (finding,) = json.loads(splat_ls("check --format json main.tf").out)
+    assert finding["message"].startswith(start)
+    assert finding["severity"] == "warning"
+    assert finding["location"] == {"row": 3, "column": 11}
+
+
+def test_a_comment_at_the_argument_hides_a_wrong_shape_in_the_module(splat_ls):
+    child = KEYED % ("type = set(string)", "terraform_data.x[*].id")
+    splat_ls.write({"main.tf": CALL % 'names = ["a"]', "m/main.tf": child})
+    assert splat_ls("check main.tf").status == 1
+    splat_ls.write({"main.tf": CALL % 'names = ["a"] # splat-ls: ignore[map-splat]'})
+    assert splat_ls("check main.tf").status == 0
 
 
 def test_an_unknown_count_in_an_installed_module(splat_ls):

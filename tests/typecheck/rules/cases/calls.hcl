@@ -224,9 +224,9 @@ resource "terraform_data" "this" { count = 1 - var.on }
 module "child" {
   source = "./child"
   names  = ["a"]
-#>         ^^^^^ warning map-splat: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it's a map, not a list
+#>         ^^^^^ warning map-splat: The module's `output.ids` fails: `terraform_data.this` uses `for_each`, so it's a map, not a list
 #> There, use `values(terraform_data.this)[*].id`
-#>         ^^^^^ warning wrong-instance-key: This makes the module's `output.ids` fail: `terraform_data.this` uses `for_each`, so it needs a key
+#>         ^^^^^ warning wrong-instance-key: The module's `output.ids` fails: `terraform_data.this` uses `for_each`, so it needs a key
 }
 #- child/main.tf
 variable "names" { type = set(string) }
