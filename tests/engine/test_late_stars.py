@@ -1,6 +1,6 @@
-"""Generates slips from right splats, and lets the engine compare each repair's value with what was meant.
+"""Generates slips from right code, and lets the engine compare each repair's value with what was meant.
 
-A slip leaves out one star, or moves it to a later step.
+A slip leaves out one star, or moves a star or an index to a later step.
 """
 
 import json
@@ -20,6 +20,15 @@ RIGHT_STEPS = [
     '[*] .labels ["team"]',
     "[*] .nics [1] .ip",
     "[*] .nics [*] .link .speed",
+]
+RIGHT_STEPS_AFTER_INDEX = [".name", ".disk .owner .mail", ".labels .team", ".nics [0] .link .speed"]
+READERS = [
+    # The reader's `count` or `for_each`, the code around the reference, its sources, and its index.
+    ("count = 1", "%s", [source for source in SOURCES if source != "var.set"], "[1]"),
+    ("count = length(var.list)", "%s", ["var.list", "module.counted"], "[count.index]"),
+    ("for_each = module.keyed", "%s", ["module.keyed"], "[each.key]"),
+    ("count = 1", "[for i, host in var.list : %s]", ["var.list"], "[i]"),
+    ("count = 1", "[for key, host in module.keyed : %s]", ["module.keyed"], "[key]"),
 ]
 HOST = """object({
   name   = string
@@ -60,7 +69,7 @@ module "keyed" {{
 }
 
 
-def slips(steps):
+def star_slips(steps):
     stars = [at for at, step in enumerate(steps) if step == "[*]"]
     for star in stars:
         others = steps[:star] + steps[star + 1 :]
@@ -72,9 +81,17 @@ def slips(steps):
                 yield "".join([*others[:to], "[*]", *others[to:]])
 
 
-def repaired(code):
-    before = "locals { result = "
-    after = " }\n"
+def index_slips(index, steps):
+    for to in range(1, len(steps) + 1):
+        # Skip an index after a list or map, because such an index may be meant for that collection.
+        # For example, `x.nics[1]` has two readings, and the snippets in `late_indexes.hcl` show its menu.
+        if steps[to - 1] not in (".nics", "[0]", ".labels"):
+            yield "".join([*steps[:to], index, *steps[to:]])
+
+
+def repaired(code, repetition):
+    before = f'resource "terraform_data" "reader" {{\n{repetition}\ninput = '
+    after = "\n}\n"
     text = before + code + after
     findings = [finding for _, finding in findings_of({**FILES, "main.tf": text})]
     (mistake,) = [finding for finding in findings if finding.severity.reaches(Severity.WARNING)]
@@ -82,15 +99,43 @@ def repaired(code):
     return apply_edits(text, mistake.advice.edits).removeprefix(before).removesuffix(after)
 
 
+def wrong_repairs(folder, meant, repetition="count = 1"):
+    """Returns the value of each slip's repair that differs from the value of the right code in `meant`."""
+    pairs = ",\n".join(f"[{repaired(slip, repetition)}, {right}]" for slip, right in meant.items())
+    main = f"""
+resource "terraform_data" "reader" {{
+  {repetition}
+  input = [{pairs}]
+}}
+output "instances" {{ value = [for reader in terraform_data.reader : reader.input] }}
+"""
+    write(folder, {**FILES, "main.tf": main, "terraform.tfvars.json": json.dumps({"list": HOSTS, "set": HOSTS})})
+    instances = outputs(folder)["instances"]
+    assert instances
+    wrong = {}
+    for results in instances:
+        for slip, (actual, expected) in zip(meant, results, strict=True):
+            if actual != expected:
+                wrong[slip] = actual
+    return wrong
+
+
 @pytest.mark.engine
-def test_the_advice_gives_what_was_meant(tmp_path):
+def test_the_advice_for_a_star_gives_what_was_meant(tmp_path):
     meant = {}
     for source, right in product(SOURCES, RIGHT_STEPS):
         steps = right.split()
-        for slip in slips(steps):
+        for slip in star_slips(steps):
             meant[source + slip] = source + "".join(steps)
-    pairs = ",\n".join(f"[{repaired(slip)}, {right}]" for slip, right in meant.items())
-    main = f'output "pairs" {{ value = [{pairs}] }}\n'
-    write(tmp_path, {**FILES, "main.tf": main, "terraform.tfvars.json": json.dumps({"list": HOSTS, "set": HOSTS})})
-    results = zip(meant, outputs(tmp_path)["pairs"], strict=True)
-    assert {slip: actual for slip, (actual, expected) in results if actual != expected} == {}
+    assert wrong_repairs(tmp_path, meant) == {}
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(("repetition", "place", "sources", "index"), READERS)
+def test_the_advice_for_an_index_gives_what_was_meant(tmp_path, repetition, place, sources, index):
+    meant = {}
+    for source, right in product(sources, RIGHT_STEPS_AFTER_INDEX):
+        steps = right.split()
+        for slip in index_slips(index, steps):
+            meant[place % (source + slip)] = place % (source + index + "".join(steps))
+    assert wrong_repairs(tmp_path, meant, repetition) == {}

@@ -1,0 +1,134 @@
+"""Recognizes an index that comes too late, as in `x.id[count.index]` for `x[count.index].id`.
+
+That slip is usually the legacy idiom `x.*.id[count.index]` without its star.
+In the examples, `x` is a list, or a block with `count` or `for_each`.
+"""
+
+from __future__ import annotations
+
+from enum import Enum
+
+from splat_ls.base.plurals import is_plural
+from splat_ls.base.record import Record
+from splat_ls.hcl.evaluate.evaluate import apply_steps
+from splat_ls.hcl.syntax.nodes import (
+    AttributeStep,
+    Expression,
+    IndexStep,
+    LegacyIndexStep,
+    Step,
+    Traversal,
+    step_name,
+    unwrap,
+)
+from splat_ls.hcl.value.type import Kind
+from splat_ls.hcl.value.value import Value
+from splat_ls.lint.heuristics.instance_keys import keys_of_neighbors, likely_keys, own_keys
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.definitions import iterations
+from splat_ls.terraform.semantic.references import canonical, number_of, prefix
+
+
+class Likelihood(Enum):
+    """How likely it is that an index is meant for the collection, rather than for the attribute that it follows."""
+
+    PROBABLE = "the attribute takes no such index, or probably takes none"
+    AMBIGUOUS = "the index suits both the collection and the attribute"
+    POSSIBLE = "the attribute's type is unknown, and nothing links the index to the collection"
+
+
+class LateIndex(Record):
+    at: int
+    """The number of the index among the traversal's steps."""
+    likelihood: Likelihood
+
+
+def late_index(context: NodeContext, node: Traversal, at: int) -> LateIndex | None:
+    """Returns the index that may belong before step number `at`, which is applied to a collection by mistake."""
+    collection = prefix(node, at)
+    element = context.value(collection).each
+
+    def value_before(number: int) -> Value:
+        return apply_steps(element, node.steps[at:number], context.scope)
+
+    # Only consider an index that directly follows an attribute, because either of two indexes may be the late one.
+    # For example, `x.ips[0][1]` may mean `x[0].ips[1]` as well as `x[1].ips[0]`.
+    candidates = [number for number in range(at + 1, len(node.steps)) if _indexes_attribute(node, number)]
+    for number in candidates:
+        if _takes_no_such_index(context, value_before(number), node.steps[number]):
+            return LateIndex(number, Likelihood.PROBABLE)
+
+    if own := own_index(context, collection):
+        number = node.steps.index(own)
+        name = step_name(node.steps[number - 1])
+        # Go by the name if the type is unknown, because an attribute with a singular name is rarely a collection.
+        # For example, `x.id[count.index]` reads one ID, but `x.ips[count.index]` may pick one of the addresses.
+        if name and not is_plural(name) and not value_before(number).type.kinds:
+            return LateIndex(number, Likelihood.PROBABLE)
+        return LateIndex(number, Likelihood.AMBIGUOUS)
+
+    # Any other index is only in doubt at the end, because an index before an attribute usually picks a nested block.
+    # For example, the `[0]` of `x.address[0]` may be late, but the `[0]` of `x.identity[0].id` is hardly ever late.
+    last = len(node.steps) - 1
+    if last in candidates and not value_before(last).type.kinds:
+        return LateIndex(last, Likelihood.POSSIBLE)
+    return None
+
+
+def own_index(context: NodeContext, collection: Expression) -> IndexStep | None:
+    """Returns the step after `collection` whose index is the reader's own computed key into `collection`.
+
+    For example, that's the `[count.index]` of `x.ips[count.index]`, if the enclosing block has the same `count` as `x`.
+    """
+    node = context.expression
+    if not isinstance(node, Traversal):
+        return None
+    # Skip a literal index, because even a collection with only one element may hold lists.
+    # For example, `x.ips[0]` means `x[0].ips[0]` if `x` has `count = 1`.
+    computed = [
+        step
+        for step in node.steps
+        if isinstance(step, IndexStep) and step.start >= collection.end and not _is_literal(step)
+    ]
+    if not computed:
+        return None
+    keys = _reader_keys(context, collection)
+    return next((step for step in computed if context.one_line_of(unwrap(step.key)) in keys), None)
+
+
+def _reader_keys(context: NodeContext, collection: Expression) -> set[str]:
+    """Returns the code of each key with which the enclosing block or loop would pick its element of `collection`."""
+    module = context.module
+    keys = set(own_keys(context, collection))
+    keys.update(likely_keys(context, collection, keys_of_neighbors(context, collection).exact))
+    for iteration in iterations(context):
+        if iteration.key_code is None:
+            continue
+        if canonical(module, iteration.source.node) == canonical(module, collection):
+            keys.add(iteration.key_code)  # The `i` of `for i, o in x`.
+        # In an iteration over a set, the key and the element are the same value.
+        # For example, `x.id[each.value]` is `x.id[each.key]` in a block with `for_each = toset(var.zones)`.
+        names = {iteration.key_code, iteration.element_code}
+        if iteration.source.value().type.kind is Kind.SET and not keys.isdisjoint(names):
+            keys |= names
+    return keys
+
+
+def _indexes_attribute(node: Traversal, number: int) -> bool:
+    is_index = isinstance(node.steps[number], IndexStep | LegacyIndexStep)
+    return is_index and isinstance(node.steps[number - 1], AttributeStep)
+
+
+def _takes_no_such_index(context: NodeContext, attribute: Value, index: Step) -> bool:
+    """Returns whether `index` can't be meant for the value `attribute`."""
+    if attribute.is_primitive:
+        return True
+    if not attribute.is_map or number_of(index) is None:
+        return False
+    # Ask the evaluator whether an object takes a number, because some objects have numeric keys.
+    # For example, `x.disk[0].size` fails, but `x.numbered[0]` works for `{ for i, ip in var.ips : i => ip }`.
+    return apply_steps(attribute, (index,), context.scope).error is not None
+
+
+def _is_literal(index: IndexStep) -> bool:
+    return number_of(index) is not None or step_name(index) is not None
