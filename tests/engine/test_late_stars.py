@@ -131,6 +131,12 @@ def test_the_advice_for_a_star_gives_what_was_meant(tmp_path):
 
 
 @pytest.mark.engine
+def test_the_advice_for_a_legacy_splat_gives_what_was_meant(tmp_path):
+    meant = {f"{source}.*.nics.link.speed": f"{source}[*].nics[*].link.speed" for source in SOURCES}
+    assert wrong_repairs(tmp_path, meant) == {}
+
+
+@pytest.mark.engine
 @pytest.mark.parametrize(("repetition", "place", "sources", "index"), READERS)
 def test_the_advice_for_an_index_gives_what_was_meant(tmp_path, repetition, place, sources, index):
     meant = {}
