@@ -6,6 +6,7 @@ In the examples, `x` is a list, or a block with `count` or `for_each`.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from enum import Enum
 
 from splat_ls.base.plurals import is_plural
@@ -58,7 +59,7 @@ def late_index(context: NodeContext, node: Traversal, at: int) -> LateIndex | No
         if _takes_no_such_index(context, value_before(number), node.steps[number]):
             return LateIndex(number, Likelihood.PROBABLE)
 
-    if own := own_index(context, collection):
+    if own := _own_index(context, collection, node.steps[at:]):
         number = node.steps.index(own)
         name = step_name(node.steps[number - 1])
         # Go by the name if the type is unknown, because an attribute with a singular name is rarely a collection.
@@ -75,21 +76,24 @@ def late_index(context: NodeContext, node: Traversal, at: int) -> LateIndex | No
     return None
 
 
-def own_index(context: NodeContext, collection: Expression) -> IndexStep | None:
-    """Returns the step after `collection` whose index is the reader's own computed key into `collection`.
+def has_own_index(context: NodeContext, collection: Expression) -> bool:
+    """Returns whether a node already uses the reader's own computed key into `collection`, but at a later step."""
+    steps: list[Step] = []
+    # Include the steps after parentheses, because `(x.id)[i]` has the same value as `x.id[i]`.
+    for node in (context.expression, context.consumer):
+        if isinstance(node, Traversal):
+            steps += [step for step in node.steps if step.start >= collection.end]
+    return _own_index(context, collection, steps) is not None
+
+
+def _own_index(context: NodeContext, collection: Expression, steps: Sequence[Step]) -> IndexStep | None:
+    """Returns the first of `steps` whose index is the reader's own computed key into `collection`.
 
     For example, that's the `[count.index]` of `x.ips[count.index]`, if the enclosing block has the same `count` as `x`.
     """
-    node = context.expression
-    if not isinstance(node, Traversal):
-        return None
     # Skip a literal index, because even a collection with only one element may hold lists.
     # For example, `x.ips[0]` means `x[0].ips[0]` if `x` has `count = 1`.
-    computed = [
-        step
-        for step in node.steps
-        if isinstance(step, IndexStep) and step.start >= collection.end and not _is_literal(step)
-    ]
+    computed = [step for step in steps if isinstance(step, IndexStep) and not _is_literal(step)]
     if not computed:
         return None
     keys = _reader_keys(context, collection)

@@ -81,6 +81,15 @@ output "a" { value = module.m.numbered[0] }
 #- m/main.tf
 output "numbered" { value = { for i, name in ["a", "b"] : i => name } }
 
+module "m" {
+  source   = "./m"
+  for_each = var.zones
+}
+output "a" { value = module.m.disk["szie"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `for_each`, so it needs a key
+#- m/main.tf
+output "disk" { value = { size = 1 } }
+
 ### An index isn't moved to where it fails
 output "a" { value = terraform_data.three.id[3] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
@@ -243,6 +252,35 @@ resource "terraform_data" "a" {
 #- m/main.tf
 output "by_name" { value = { eu = { id = 1 }, us = { id = 2 } } }
 
+module "m" {
+  source = "./m"
+  count  = 2
+}
+resource "terraform_data" "a" {
+  count = 2
+  input = module.m.subnet[count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
+#> manual: Use `module.m[count.index].subnet[count.index]`
+#> manual: Use `module.m[*].subnet[count.index]`
+#> manual: Use `module.m[count.index].subnet`
+#> guess: Use `module.m[0].subnet[count.index]` (only the first)
+}
+#- m/main.tf
+output "subnet" { value = ["a", "b"] }
+
+resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
+resource "terraform_data" "a" {
+  count            = var.size
+  triggers_replace = other_thing.maybe[count.index].id
+  input            = other_thing.maybe.ips[count.index]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
+#> manual: Use `one(other_thing.maybe[*].ips[count.index])`
+#> manual: Use `other_thing.maybe[count.index].ips[count.index]`
+#> manual: Use `other_thing.maybe[*].ips[count.index]`
+#> manual: Use `other_thing.maybe[count.index].ips`
+#> guess: Use `other_thing.maybe[0].ips[count.index]` (only the first)
+}
+
 ### The reader's own key is never written twice automatically
 resource "aws_instance" "a" {
   count = length(var.teams)
@@ -265,6 +303,26 @@ resource "terraform_data" "a" {
   input    = upper(var.sites[*].tags[each.key])
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
 #> manual: Use `each.value.tags[each.key]`
+}
+
+resource "terraform_data" "a" {
+  count = 2
+  input = (other_thing.two.id)[count.index]
+#>         ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[count.index].id`
+#> unsafe: Use `other_thing.two[*].id`
+#> guess: Use `other_thing.two[0].id` (only the first)
+}
+
+### An index before the list isn't late
+resource "terraform_data" "a" {
+  count            = length(var.hosts)
+  triggers_replace = var.hosts[count.index].nics[count.index].ip
+  input            = var.hosts[count.index].nics.ip
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.hosts[count.index].nics` is a list, so it has no `ip`
+#> manual: Use `var.hosts[count.index].nics[count.index].ip`
+#> manual: Use `var.hosts[count.index].nics[*].ip`
+#> guess: Use `var.hosts[count.index].nics[0].ip` (only the first)
 }
 
 ### An index that counts the attribute stays
@@ -330,6 +388,14 @@ output "a" { value = module.m.subnets[0] }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
 
+resource "other_thing" "only" { for_each = toset(["eu"]) }
+output "a" { value = other_thing.only.zone["eu"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.only` uses `for_each`, so it needs a key
+#> unsafe: Use `other_thing.only["eu"].zone["eu"]`
+#> update: Use `{ for k, o in other_thing.only : k => o.zone["eu"] }` (keeps the keys)
+#> manual: Use `values(other_thing.only)[*].zone["eu"]`
+#> guess: Use `other_thing.only["eu"].zone` (moves the index)
+
 ### After an unknown type, moving any other index is only a guess
 resource "terraform_data" "a" {
   count = 2
@@ -337,14 +403,14 @@ resource "terraform_data" "a" {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.two[count.index].address[0]`
 #> manual: Use `other_thing.two[*].address[0]`
-#> guess: Use `other_thing.two[0].address` (moves the index)
 #> guess: Use `other_thing.two[0].address[0]` (only the first)
+#> guess: Use `other_thing.two[0].address` (moves the index)
 }
 
 output "a" { value = other_thing.keyed.id["eu"] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.keyed` uses `for_each`, so it needs a key
 #> update: Use `{ for k, o in other_thing.keyed : k => o.id["eu"] }` (keeps the keys)
 #> manual: Use `values(other_thing.keyed)[*].id["eu"]`
-#> guess: Use `other_thing.keyed["eu"].id` (moves the index)
 #> guess: Use `other_thing.keyed["eu"].id["eu"]` (only this instance)
 #> guess: Use `other_thing.keyed["us"].id["eu"]` (only this instance)
+#> guess: Use `other_thing.keyed["eu"].id` (moves the index)
