@@ -25,6 +25,7 @@ from splat_ls.runner.calls.blamed_failures import BlamedFailure, is_wrong_splat_
 from splat_ls.runner.calls.call_failures import ChildFailure
 from splat_ls.runner.wrong_shapes import wrong_shape_in
 from splat_ls.terraform.module.inputs import variables_read
+from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.variant import World
 from splat_ls.terraform.semantic.context import AttributeContext
 
@@ -121,8 +122,7 @@ def _blame(blamed: BlamedFailure, argument: AttributeContext, rule: Rule) -> str
     block = _failing_block(failure)
     if blamed.variable is None:
         return f"The {block} fails"
-    for_any_caller = failure.attribute.for_any_caller(argument.module)
-    if wrong_shape_in(for_any_caller.context_of(failure.site.context.node), [rule]):
+    if _is_wrong_for_any_caller(failure, argument.module, rule):
         # Blame no variable for a shape that's wrong for any caller, because the argument only reveals that mistake.
         # For example, if `x` has `for_each = var.names`, then `names = ["a"]` only shows that `x[*].id` surely fails.
         # The finding still stays at the argument, because users' ignore comments and baselines refer to that place.
@@ -137,6 +137,18 @@ def _blame(blamed: BlamedFailure, argument: AttributeContext, rule: Rule) -> str
     entry = failing_entry(failure, AttributeContext(without_placeholders(failure, argument.module), argument.placed))
     culprit = as_code(blamed.variable + entry) if entry else "This"
     return f"{culprit} makes the {block} fail"
+
+
+def _is_wrong_for_any_caller(failure: ChildFailure, caller: Module, rule: Rule) -> bool:
+    """Returns whether `rule` reports a wrong shape behind a failure, whatever values the child's variables have."""
+    node = failure.site.context.node
+    attribute = failure.attribute.for_any_caller(caller)
+    if wrong_shape_in(attribute.context_of(node), [rule]) is None:
+        return False
+    # Ask again without the defaults, because a rule may report a shape that only the defaults make wrong.
+    # For example, `x[443]` is reported if `x` has the default keys `["80"]`, but a caller can pass `["443"]`.
+    without_defaults = attribute.module.with_unknown(variables_read(attribute.module, attribute.placed))
+    return wrong_shape_in(AttributeContext(without_defaults, attribute.placed).context_of(node), [rule]) is not None
 
 
 def _failing_block(failure: ChildFailure) -> str:

@@ -19,7 +19,9 @@ resource "terraform_data" "a" {
 }
 """
 KEYED = """\
-variable "names" { %s }
+variable "names" {
+  %s
+}
 resource "terraform_data" "x" { for_each = var.names }
 output "ids" { value = %s }
 """
@@ -56,6 +58,8 @@ def test_a_module_that_fails_for_any_caller(splat_ls):
         # With another argument, these modules would work.
         ("type = set(string)", '["a"]', 'terraform_data.x["b"].id', "This makes"),
         ("default = { z = 1 }", "{ b = 1 }", 'terraform_data.x["a"].id', "This makes"),
+        ('default = { 80 = "http" }', '{ 22 = "ssh" }', "terraform_data.x[443].id", "This makes"),
+        ("type = map(any)\n  default = { b = { id = 1 } }", "{ a = { id = 1 } }", "var.names[*].b", "This makes"),
         ("type = any", "{ a = { id = 1 } }", "var.names[*].id", "This makes"),
     ],
 )
