@@ -161,7 +161,7 @@ def _list_for_one_value(context: NodeContext, expected: Type) -> Iterator[Fix | 
         # Merge a list of maps where one map is expected, as in `tags = x[*].tags`.
         yield replace_node(context, f"merge({context.text}...)")
     elif splat:
-        yield first_element(context, splat.source_code, splat.each_code)
+        yield first_element(context, context.placed.text_of(splat.site.source), splat.each_code)
 
 
 def _concatenation(operand: NodeContext) -> Fix | None:
@@ -432,7 +432,7 @@ def _same_shape_fixes(conditional: NodeContext, many: NodeContext, single: NodeC
         return
     if splat:
         yield from one_value_fixes(many)
-        yield first_element(many, splat.source_code, splat.each_code)
+        yield first_element(many, many.placed.text_of(splat.site.source), splat.each_code)
 
     in_brackets = with_result(single, f"[{single.text}]")
     if many.value().length != 0:

@@ -622,3 +622,13 @@ resource "terraform_data" "this" {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.net` uses `for_each`, so it needs a key
 #> manual: Use `values(terraform_data.net)[count.index].id` (sorted by key)
 }
+
+### A comment after the block's name doesn't swallow the first index
+output "a" {
+  value = (
+    terraform_data.three # web
+#>  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> guess: Use `terraform_data.three[0].id` (only the first)
+    .id
+  )
+}
