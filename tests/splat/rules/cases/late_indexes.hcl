@@ -268,18 +268,23 @@ resource "terraform_data" "a" {
 #- m/main.tf
 output "subnet" { value = ["a", "b"] }
 
-resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
+module "m" {
+  source = "./m"
+  count  = var.on ? 1 : 0
+}
 resource "terraform_data" "a" {
   count            = var.size
-  triggers_replace = other_thing.maybe[count.index].id
-  input            = other_thing.maybe.ips[count.index]
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
-#> manual: Use `one(other_thing.maybe[*].ips[count.index])`
-#> manual: Use `other_thing.maybe[count.index].ips[count.index]`
-#> manual: Use `other_thing.maybe[*].ips[count.index]`
-#> manual: Use `other_thing.maybe[count.index].ips`
-#> guess: Use `other_thing.maybe[0].ips[count.index]` (only the first)
+  triggers_replace = module.m[count.index].subnets
+  input            = module.m.subnets[count.index]
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
+#> manual: Use `one(module.m[*].subnets[count.index])`
+#> manual: Use `module.m[count.index].subnets[count.index]`
+#> manual: Use `module.m[*].subnets[count.index]`
+#> manual: Use `module.m[count.index].subnets`
+#> guess: Use `module.m[0].subnets[count.index]` (only the first)
 }
+#- m/main.tf
+output "subnets" { value = ["a", "b"] }
 
 ### The reader's own key is never written twice automatically
 resource "aws_instance" "a" {
