@@ -6,7 +6,7 @@ In the examples, `x` is a list, or a block with `count` or `for_each`.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from enum import Enum
 
 from splat_ls.base.plurals import is_plural
@@ -25,15 +25,16 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Value
 from splat_ls.lint.heuristics.instance_keys import keys_of_neighbors, likely_keys, own_keys
+from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.references import canonical, number_of, prefix
+from splat_ls.terraform.semantic.references import canonical, number_of, prefix, whole_block
 
 
 class Likelihood(Enum):
     """How likely it is that an index is meant for the collection, rather than for the attribute that it follows."""
 
-    PROBABLE = "the attribute takes no such index, or probably takes none"
+    PROBABLE = "the attribute takes no such index, or code rarely gives it that index"
     AMBIGUOUS = "the index suits both the collection and the attribute"
     POSSIBLE = "the attribute's type is unknown, and nothing links the index to the collection"
 
@@ -66,14 +67,21 @@ def late_index(context: NodeContext, node: Traversal, at: int) -> LateIndex | No
         # For example, `x.id[count.index]` reads one ID, but `x.ips[count.index]` may pick one of the addresses.
         if name and not is_plural(name) and not value_before(number).type.kinds:
             return LateIndex(number, Likelihood.PROBABLE)
+        # Move the key of a reader that's surely in step with the collection, because code rarely has that key twice.
+        # For example, with `count = length(x)`, `x.ips[count.index]` means `x[count.index].ips`.
+        # A switch doesn't count, because its only instance may hold the list that the index is meant for.
+        if _key_code(context, own) in _matching_keys(context, collection) and not _is_switch(context, collection):
+            return LateIndex(number, Likelihood.PROBABLE)
         return LateIndex(number, Likelihood.AMBIGUOUS)
 
     # Any other index is only in doubt at the end, because an index before an attribute usually picks a nested block.
     # For example, the `[0]` of `x.address[0]` may be late, but the `[0]` of `x.identity[0].id` is hardly ever late.
     last = len(node.steps) - 1
-    if last in candidates and not value_before(last).type.kinds:
-        return LateIndex(last, Likelihood.POSSIBLE)
-    return None
+    if last not in candidates or value_before(last).type.kinds:
+        return None
+    if _is_probably_single(node, last):
+        return LateIndex(last, Likelihood.PROBABLE)
+    return LateIndex(last, Likelihood.POSSIBLE)
 
 
 def has_own_index(context: NodeContext, collection: Expression) -> bool:
@@ -96,26 +104,53 @@ def _own_index(context: NodeContext, collection: Expression, steps: Sequence[Ste
     computed = [step for step in steps if isinstance(step, IndexStep) and not _is_literal(step)]
     if not computed:
         return None
-    keys = _reader_keys(context, collection)
-    return next((step for step in computed if context.one_line_of(unwrap(step.key)) in keys), None)
+    keys = _matching_keys(context, collection)
+    keys |= _with_synonyms(context, likely_keys(context, collection, keys_of_neighbors(context, collection).exact))
+    return next((step for step in computed if _key_code(context, step) in keys), None)
 
 
-def _reader_keys(context: NodeContext, collection: Expression) -> set[str]:
-    """Returns the code of each key with which the enclosing block or loop would pick its element of `collection`."""
+def _matching_keys(context: NodeContext, collection: Expression) -> set[str]:
+    """Returns the code of the reader's keys, if the reader repeats over `collection`, or as `collection` does."""
     module = context.module
     keys = set(own_keys(context, collection))
-    keys.update(likely_keys(context, collection, keys_of_neighbors(context, collection).exact))
     for iteration in iterations(context):
-        if iteration.key_code is None:
-            continue
-        if canonical(module, iteration.source.node) == canonical(module, collection):
+        if iteration.key_code and canonical(module, iteration.source.node) == canonical(module, collection):
             keys.add(iteration.key_code)  # The `i` of `for i, o in x`.
-        # In an iteration over a set, the key and the element are the same value.
-        # For example, `x.id[each.value]` is `x.id[each.key]` in a block with `for_each = toset(var.zones)`.
+    return _with_synonyms(context, keys)
+
+
+def _with_synonyms(context: NodeContext, keys: Iterable[str]) -> set[str]:
+    """Adds the other name of each key that comes from a set, whose keys and elements are the same values.
+
+    For example, `x.id[each.value]` is `x.id[each.key]` in a block with `for_each = toset(var.zones)`.
+    """
+    found = set(keys)
+    for iteration in iterations(context):
+        if iteration.key_code is None or iteration.source.value().type.kind is not Kind.SET:
+            continue
         names = {iteration.key_code, iteration.element_code}
-        if iteration.source.value().type.kind is Kind.SET and not keys.isdisjoint(names):
-            keys |= names
-    return keys
+        if not found.isdisjoint(names):
+            found |= names
+    return found
+
+
+def _key_code(context: NodeContext, index: IndexStep) -> str:
+    return context.one_line_of(unwrap(index.key))
+
+
+def _is_switch(context: NodeContext, collection: Expression) -> bool:
+    block = whole_block(context, collection)
+    return block is not None and is_switch(context.module, block)
+
+
+def _is_probably_single(node: Traversal, index_at: int) -> bool:
+    """Returns whether the attribute before the index at step number `index_at` is probably no collection."""
+    name = step_name(node.steps[index_at - 1]) or ""
+    if name == "id":
+        return True
+    # Any other singular name only counts before a literal number, because a map or list may have such a name.
+    # For example, `x.address[0]` means `x[0].address`, but `x.data["token"]` and `x.result[count.index]` are common.
+    return not is_plural(name) and number_of(node.steps[index_at]) is not None
 
 
 def _indexes_attribute(node: Traversal, number: int) -> bool:

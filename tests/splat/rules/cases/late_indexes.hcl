@@ -175,14 +175,14 @@ output "a" { value = [for i, vm in var.vms : var.vms.name[i]] }
 #> manual: Use `var.vms[*].name[i]`
 #> guess: Use `var.vms[0].name[i]` (only the first)
 
-### After a collection, the reader's own key has two readings
+### After a collection, the reader's own key is moved, and the key twice comes second
 resource "terraform_data" "a" {
   count = 2
   input = other_thing.two.ips[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[count.index].ips`
 #> manual: Use `other_thing.two[count.index].ips[count.index]`
 #> manual: Use `other_thing.two[*].ips[count.index]`
-#> manual: Use `other_thing.two[count.index].ips`
 #> guess: Use `other_thing.two[0].ips[count.index]` (only the first)
 }
 
@@ -190,9 +190,9 @@ resource "terraform_data" "a" {
   count = length(var.hosts)
   input = var.hosts.nics[count.index][*].ip
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.hosts` is a list, so it has no `nics`
+#> manual: Use `var.hosts[count.index].nics[*].ip`
 #> manual: Use `var.hosts[count.index].nics[count.index][*].ip`
 #> manual: Use `var.hosts[*].nics[count.index].ip`
-#> manual: Use `var.hosts[count.index].nics[*].ip`
 #> manual: Use `var.hosts[*].nics[count.index][*].ip`
 #> guess: Use `var.hosts[0].nics[count.index][*].ip` (only the first)
 }
@@ -201,9 +201,9 @@ resource "terraform_data" "a" {
   count = length(var.teams)
   input = var.teams.users[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.teams` is a list, so it has no `users`
+#> manual: Use `var.teams[count.index].users`
 #> manual: Use `var.teams[count.index].users[count.index]`
 #> manual: Use `var.teams[*].users[count.index]`
-#> manual: Use `var.teams[count.index].users`
 #> guess: Use `var.teams[0].users[count.index]` (only the first)
 }
 
@@ -211,13 +211,14 @@ resource "terraform_data" "a" {
   for_each = toset(["eu", "us"])
   input    = other_thing.keyed.tags[each.key]
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.keyed` uses `for_each`, so it needs a key
+#> manual: Use `other_thing.keyed[each.key].tags`
 #> manual: Use `other_thing.keyed[each.key].tags[each.key]`
 #> manual: Use `{ for k, o in other_thing.keyed : k => o.tags[each.key] }` (keeps the keys)
 #> manual: Use `values(other_thing.keyed)[*].tags[each.key]`
-#> manual: Use `other_thing.keyed[each.key].tags`
 #> guess: Use `other_thing.keyed["eu"].tags[each.key]` (only this instance)
 }
 
+### The key of a switch has two readings, because the only instance may hold the list
 module "m" {
   source = "./m"
   count  = var.on ? 1 : 0
@@ -235,6 +236,7 @@ resource "terraform_data" "a" {
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
 
+### The reader's own key is only moved if that works
 module "m" {
   source   = "./m"
   for_each = toset(["eu", "us"])
@@ -252,6 +254,7 @@ resource "terraform_data" "a" {
 #- m/main.tf
 output "by_name" { value = { eu = { id = 1 }, us = { id = 2 } } }
 
+### The name of a known list doesn't matter
 module "m" {
   source = "./m"
   count  = 2
@@ -260,13 +263,24 @@ resource "terraform_data" "a" {
   count = 2
   input = module.m.subnet[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
+#> manual: Use `module.m[count.index].subnet`
 #> manual: Use `module.m[count.index].subnet[count.index]`
 #> manual: Use `module.m[*].subnet[count.index]`
-#> manual: Use `module.m[count.index].subnet`
 #> guess: Use `module.m[0].subnet[count.index]` (only the first)
 }
 #- m/main.tf
 output "subnet" { value = ["a", "b"] }
+
+### A key that only may be the reader's own has two readings
+resource "terraform_data" "a" {
+  count = var.size
+  input = other_thing.two.ips[count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[count.index].ips[count.index]`
+#> manual: Use `other_thing.two[*].ips[count.index]`
+#> manual: Use `other_thing.two[count.index].ips`
+#> guess: Use `other_thing.two[0].ips[count.index]` (only the first)
+}
 
 module "m" {
   source = "./m"
@@ -401,21 +415,67 @@ output "a" { value = other_thing.only.zone["eu"] }
 #> manual: Use `values(other_thing.only)[*].zone["eu"]`
 #> guess: Use `other_thing.only["eu"].zone` (moves the index)
 
-### After an unknown type, moving any other index is only a guess
+### After an unknown type, a last index is moved after `id`, and a number after a singular name
 resource "terraform_data" "a" {
   count = 2
   input = other_thing.two.address[0]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[0].address`
 #> unsafe: Use `other_thing.two[count.index].address[0]`
 #> manual: Use `other_thing.two[*].address[0]`
 #> guess: Use `other_thing.two[0].address[0]` (only the first)
-#> guess: Use `other_thing.two[0].address` (moves the index)
 }
 
 output "a" { value = other_thing.keyed.id["eu"] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.keyed` uses `for_each`, so it needs a key
+#> manual: Use `other_thing.keyed["eu"].id`
 #> update: Use `{ for k, o in other_thing.keyed : k => o.id["eu"] }` (keeps the keys)
 #> manual: Use `values(other_thing.keyed)[*].id["eu"]`
 #> guess: Use `other_thing.keyed["eu"].id["eu"]` (only this instance)
 #> guess: Use `other_thing.keyed["us"].id["eu"]` (only this instance)
-#> guess: Use `other_thing.keyed["eu"].id` (moves the index)
+
+resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
+output "a" { value = var.on ? other_thing.maybe.id[0] : null }
+#>                            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
+#> manual: Use `other_thing.maybe[0].id`
+#> unsafe: Use `other_thing.maybe[0].id[0]`
+#> manual: Use `one(other_thing.maybe[*].id[0])`
+#> manual: Use `other_thing.maybe[*].id[0]`
+
+output "a" { value = other_thing.two.id[var.size] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> manual: Use `other_thing.two[var.size].id`
+#> manual: Use `other_thing.two[*].id[var.size]`
+#> guess: Use `other_thing.two[0].id[var.size]` (only the first)
+
+### After an unknown type, moving any other index is only a guess
+resource "other_thing" "shuffle" { count = 1 }
+resource "terraform_data" "a" {
+  count = 3
+  input = other_thing.shuffle.result[count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.shuffle` uses `count`, so it needs an index
+#> unsafe: Use `other_thing.shuffle[0].result[count.index]`
+#> manual: Use `one(other_thing.shuffle[*].result[count.index])`
+#> manual: Use `other_thing.shuffle[*].result[count.index]`
+}
+
+resource "terraform_data" "a" {
+  for_each = toset(["eu", "us"])
+  input    = other_thing.keyed.data["token"]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.keyed` uses `for_each`, so it needs a key
+#> unsafe: Use `other_thing.keyed[each.key].data["token"]`
+#> manual: Use `{ for k, o in other_thing.keyed : k => o.data["token"] }` (keeps the keys)
+#> manual: Use `values(other_thing.keyed)[*].data["token"]`
+#> guess: Use `other_thing.keyed["eu"].data["token"]` (only this instance)
+#> guess: Use `other_thing.keyed["us"].data["token"]` (only this instance)
+}
+
+resource "terraform_data" "a" {
+  count = 2
+  input = other_thing.two.ips[0]
+#>        ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
+#> unsafe: Use `other_thing.two[count.index].ips[0]`
+#> manual: Use `other_thing.two[*].ips[0]`
+#> guess: Use `other_thing.two[0].ips[0]` (only the first)
+#> guess: Use `other_thing.two[0].ips` (moves the index)
+}
