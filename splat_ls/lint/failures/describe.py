@@ -80,7 +80,9 @@ def _is_too_short(site: FailureSite) -> bool:
 def _describe_operation(site: FailureSite) -> str:
     failure = site.failure
     node = failure.node
-    if skipped := skipped_key(site):
+    # Leave a key that a plan's map lacks to `_describe_step`, because another plan may have that key.
+    # For example, prod.tfvars may set `pools = { default = … }`, even if each pool has an attribute `default`.
+    if failure.kind.is_about_type and (skipped := skipped_key(site)):
         collection = as_code(site.context.one_line_of(skipped.collection))
         return f"{collection} is a map, so it needs a key before {as_code(skipped.name)}"
     if site.step:

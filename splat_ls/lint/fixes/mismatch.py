@@ -33,6 +33,7 @@ from splat_ls.lint.failures.unexpected_failures import would_parse_strings
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.indexes import for_each_element, index_first
 from splat_ls.lint.fixes.keep_order import list_fixes
+from splat_ls.lint.fixes.missing_key import map_key_fixes
 from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
@@ -67,11 +68,12 @@ def mismatch_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield replace_node(context, "{}")
         yield replace_node(context, "toset([])")
     yield null_filter_fix(context, site)
+    if skipped := skipped_key(site):
+        yield from map_key_fixes(site, skipped)
+        return
     if failure.kind is not FailureKind.TYPE or failure.expected is None:
         return
-    if skipped := skipped_key(site):
-        yield from own_element(context, skipped.collection, skipped.steps)
-    elif failure.expected_by is ExpectedBy.OTHER_RESULT:
+    if failure.expected_by is ExpectedBy.OTHER_RESULT:
         yield from _conditional_fixes(context)
     elif failure.actual.is_sequence:
         yield from _list_fixes(context, failure.expected)

@@ -1,7 +1,7 @@
 """Recognizes an index that comes too late, as in `x.id[count.index]` for `x[count.index].id`.
 
 That slip is usually the legacy idiom `x.*.id[count.index]` without its star.
-In the examples, `x` is a list, or a block with `count` or `for_each`.
+In the examples, `x` is a list, a map, or a block with `count` or `for_each`.
 """
 
 from __future__ import annotations
@@ -28,7 +28,8 @@ from splat_ls.lint.heuristics.instance_keys import keys_of_neighbors, likely_key
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.references import canonical, number_of, prefix, whole_block
+from splat_ls.terraform.semantic.references import canonical, number_of, whole_block
+from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
 
 class Likelihood(Enum):
@@ -45,22 +46,29 @@ class LateIndex(Record):
     likelihood: Likelihood
 
 
-def late_index(context: NodeContext, node: Traversal, at: int) -> LateIndex | None:
-    """Returns the index that may belong before step number `at`, which is applied to a collection by mistake."""
-    collection = prefix(node, at)
-    element = context.value(collection).each
+def late_index(skipped: SkippedKey) -> LateIndex | None:
+    """Returns the later index that may belong directly after the collection."""
+    context = skipped.context
+    node = skipped.node
+    at = skipped.at
+    collection = skipped.collection
 
     def value_before(number: int) -> Value:
-        return apply_steps(element, node.steps[at:number], context.scope)
+        return apply_steps(skipped.element, node.steps[at:number], context.scope)
 
     # Only consider an index that directly follows an attribute, because either of two indexes may be the late one.
     # For example, `x.ips[0][1]` may mean `x[0].ips[1]` as well as `x[1].ips[0]`.
     candidates = [number for number in range(at + 1, len(node.steps)) if _indexes_attribute(node, number)]
+    source = context.value(collection)
+    if source.is_map and not source.is_instance_map:
+        # Never take a position for a key, because a map's type allows any key, and validation can't object.
+        # For example, `var.sites.name[0]` doesn't mean `var.sites[0].name`.
+        candidates = [number for number in candidates if not _is_position(context, node.steps[number])]
     for number in candidates:
         if _takes_no_such_index(context, value_before(number), node.steps[number]):
             return LateIndex(number, Likelihood.PROBABLE)
 
-    if own := _own_index(context, collection, node.steps[at:]):
+    if own := _own_index(context, collection, skipped.steps):
         number = node.steps.index(own)
         name = step_name(node.steps[number - 1])
         # Go by the name if the type is unknown, because an attribute with a singular name is rarely a collection.
@@ -156,6 +164,10 @@ def _is_probably_single(node: Traversal, index_at: int) -> bool:
 def _indexes_attribute(node: Traversal, number: int) -> bool:
     is_index = isinstance(node.steps[number], IndexStep | LegacyIndexStep)
     return is_index and isinstance(node.steps[number - 1], AttributeStep)
+
+
+def _is_position(context: NodeContext, index: Step) -> bool:
+    return not isinstance(index, IndexStep) or context.value(index.key).type.kind is Kind.NUMBER
 
 
 def _takes_no_such_index(context: NodeContext, attribute: Value, index: Step) -> bool:

@@ -1,5 +1,6 @@
-"""Recognizes a star that comes too late, as in `var.hosts.name[*]` for `var.hosts[*].name`.
+"""Recognizes a second star that's missing, and a star that comes too late, as in `var.hosts.name[*]`.
 
+That code means `var.hosts[*].name`.
 Merely adding the missing star would pass validation, but `var.hosts[*].name[*]` is a list of lists.
 """
 
@@ -7,10 +8,10 @@ from __future__ import annotations
 
 from splat_ls.base.record import Record
 from splat_ls.hcl.evaluate.evaluate import apply_steps
-from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, Traversal, legacy_end
+from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, Traversal, legacy_end, step_name
 from splat_ls.hcl.syntax.unparse import equivalent_steps
-from splat_ls.hcl.value.value import Nullness, Value
-from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.hcl.value.value import Nullness
+from splat_ls.terraform.semantic.skipped_key import SkippedKey
 from splat_ls.terraform.semantic.splat_site import SplatRole, role_of
 
 
@@ -28,15 +29,17 @@ class LateSplat(Record):
     """Whether `steps` leaves out the later star."""
 
 
-def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -> LateSplat | None:
-    """Examines the stars after step number `at`, which is applied to a list instead of each `element`.
+def late_splat(skipped: SkippedKey) -> LateSplat | None:
+    """Examines the stars among the steps that are applied to a collection instead of its elements.
 
     Returns None if there are no such stars, or if each of them surely follows a list.
     """
-    kept = equivalent_steps(node, context.source_text, at)
+    context = skipped.context
+    node = skipped.node
+    kept = skipped.steps_code()
     doubtful = None
-    value = element
-    for index, step in enumerate(node.steps[at:], start=at):
+    value = skipped.element
+    for index, step in enumerate(skipped.steps, start=skipped.at):
         if not isinstance(step, FullSplatStep | LegacySplatStep):
             value = apply_steps(value, (step,), context.scope)
             continue
@@ -48,7 +51,7 @@ def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -
             value = value.each
             continue
 
-        moved = _without_star(node, context.source_text, at, star=index)
+        moved = _without_star(node, context.source_text, skipped.at, star=index)
         # A value is optional if it's null by default, or if one of the elements has a literal null there.
         is_optional = value.null is Nullness.DEFAULT or value.type.untyped
         if step is node.steps[-1]:
@@ -72,6 +75,28 @@ def late_splat(context: NodeContext, node: Traversal, at: int, element: Value) -
         # Go on, because a later star may be the misplaced one, as in `var.hosts.gpu[*].model[*]`.
         doubtful = doubtful or LateSplat(kept, other_steps=moved)
     return doubtful
+
+
+def with_inner_stars(skipped: SkippedKey) -> str | None:
+    """Returns the steps after a collection, with the `[*]` that each inner list lacks: `.nics[*].ip` for `x.nics.ip`.
+
+    Returns None if no star is missing there, or if the steps fail anyway.
+    """
+    context = skipped.context
+    # Only accept names, because a later index or star may be meant for any of the lists, as in `x.nics.ips[0]`.
+    if not all(map(step_name, skipped.steps)):
+        return None
+    code = ""
+    value = skipped.element
+    for index, step in enumerate(skipped.steps, start=skipped.at):
+        if code and value.is_sequence:
+            code += "[*]"
+            value = value.each
+        code += equivalent_steps(skipped.node, context.source_text, index, index + 1)
+        value = apply_steps(value, (step,), context.scope)
+        if value.error:
+            return None
+    return None if code == skipped.steps_code() else code
 
 
 def _without_star(node: Traversal, text: str, at: int, *, star: int) -> str:

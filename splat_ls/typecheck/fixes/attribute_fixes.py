@@ -19,7 +19,7 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.indexes import movable_indexes, move_one_index
-from splat_ls.lint.fixes.one_element import own_element
+from splat_ls.lint.fixes.missing_key import map_key_fixes
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
@@ -48,7 +48,7 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield _without_value(site, own)
 
     if skipped := skipped_key(site):
-        yield from own_element(context, skipped.collection, skipped.steps)
+        yield from map_key_fixes(site, skipped)
 
     if site.splat:
         # The attribute is missing because an earlier index is meant for the list: `x[*].tags[i]["Name"]`.

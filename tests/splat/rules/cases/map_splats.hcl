@@ -91,6 +91,8 @@ locals {
   pools = { a = { size = 1 }, b = { size = 2 } }
   a     = local.pools.size
 #>        ^^^^^^^^^^^^^^^^ error unknown-attribute: `local.pools` is a map, so it needs a key before `size`
+#> manual: Use `{ for k, o in local.pools : k => o.size }` (keeps the keys)
+#> manual: Use `values(local.pools)[*].size`
 }
 
 ### No key is missing
@@ -110,8 +112,9 @@ locals {
 #>              ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not an object
 }
 
+### A later star doesn't hide the missing key
 locals { a = upper(var.sites.ips[*]) }
-#>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
+#>                 ^^^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `ips`
 
 ### A `dynamic` block takes any collection
 resource "aws_instance" "this" {

@@ -253,7 +253,7 @@ variable "disks" { type = map(object({ size = number, paths = list(string) })) }
 locals {
   orgs = [{ teams = { web = ["ann"] } }]
   a    = var.disks.paths[*][0]
-#>       ^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each element, not to the list
+#>       ^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `var.disks` is a map, so it needs a key before `paths`
   b    = local.orgs[*].teams[0]
 #>       ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to each `teams`, not to the list
 }

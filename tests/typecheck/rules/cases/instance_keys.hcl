@@ -628,6 +628,7 @@ output "a" {
   value = (
     terraform_data.three # web
 #>  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
+#> update: Use `terraform_data.three[*].id`
 #> guess: Use `terraform_data.three[0].id` (only the first)
     .id
   )

@@ -1,0 +1,206 @@
+"""Fixes for `x.id`, where `x` is a map of objects, or a block with `count` or `for_each`.
+
+A map gets the fixes of a block with `for_each`. In this file, `block` is None for a map.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from splat_ls.hcl.evaluate.evaluate import apply_steps
+from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, has_splat
+from splat_ls.hcl.value.failure import FailureKind
+from splat_ls.lint.failures.failure_site import FailureSite
+from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, guess, manual
+from splat_ls.lint.fixes.indexes import with_keys
+from splat_ls.lint.fixes.keep_order import list_fixes
+from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
+from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
+from splat_ls.lint.fixes.replace import replace_node, without_brackets
+from splat_ls.lint.fixes.skipped_keys import flat_list_fixes, with_moved_index
+from splat_ls.lint.fixes.strings import string_fixes
+from splat_ls.lint.heuristics.idioms import is_in_empty_join
+from splat_ls.lint.heuristics.instance_keys import known_keys
+from splat_ls.lint.heuristics.late_index import Likelihood, late_index
+from splat_ls.lint.heuristics.late_splat import LateSplat, late_splat
+from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.terraform.index.declaration import Declaration, Repetition
+from splat_ls.terraform.module.values import instances_of
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.skipped_key import SkippedKey
+
+_MAX_KEYS: Final = 3
+"""The maximum number of known keys to offer in an editor's menu."""
+
+
+def map_key_fixes(site: FailureSite, skipped: SkippedKey) -> Iterator[Fix | None]:
+    """Yields the candidates for a map that lacks its key. Only the reader's own element can be automatic."""
+    if _only_lacks_key(site, skipped):
+        yield from own_element(skipped.context, skipped.collection, skipped.steps_code())
+    yield from map(manual, missing_key_fixes(skipped, block=None))
+
+
+def _only_lacks_key(site: FailureSite, skipped: SkippedKey) -> bool:
+    """Returns whether an element is refused as a whole or lacks an attribute, and no star or key comes too late.
+
+    Any other failure casts doubt on more than the key. For example, the `[0]` of `var.sites.ips[0]` may pick a site.
+    """
+    failure = site.failure
+    is_refused = failure.kind is FailureKind.TYPE and failure.expected is not None
+    lacks_attribute = failure.kind.is_about_type and site.name is not None
+    if not (is_refused or lacks_attribute) or has_splat(skipped.node):
+        return False
+    late = late_index(skipped)
+    return late is None or late.likelihood is not Likelihood.PROBABLE
+
+
+def missing_key_fixes(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:
+    """Yields the candidates for `x.id`, best first. They're manual if the code around it gives a second reading."""
+    fixes = _with_key(skipped, block)
+    if _ends_in_splat(skipped):
+        # The author has to choose, because `x.ips[*]` has two readings:
+        # - The splat is misplaced, and `x[*].ips` is meant.
+        # - The code worked before `x` got its `count`, and `x[0].ips[*]` is meant.
+        fixes = map(manual, fixes)
+    elif skipped.context.consuming_function == "length":
+        # The author has to choose, because `length(x.ips)` may count the instances, or one instance's addresses.
+        fixes = map(manual, fixes)
+    return with_moved_index(skipped, fixes)
+
+
+def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:
+    """Yields the candidates that add a key or a star directly after `x`.
+
+    A candidate that picks the obvious element, such as `x[count.index].id`, usually comes before `x[*].id`.
+    """
+    context = skipped.context
+    steps = skipped.steps_code()
+    ends_in_splat = _ends_in_splat(skipped)
+    own = list(own_element(context, skipped.collection, steps))
+    # For all elements, leave out a trailing splat after a list: `x.ips[*]` gives `x[*].ips`.
+    end = len(skipped.node.steps) - 1 if ends_in_splat else None
+    late = late_splat(skipped)
+    if late:
+        for_all = list(_readings_of_star(skipped, block, late))
+    else:
+        for_all = list(all_elements(skipped, block, skipped.steps_code(end=end)))
+    each_steps = late.steps if late else steps
+    # `flatten` and `one` are meant for nested lists, and `try` only passes its argument on.
+    expects_flat_list = context.consuming_loop or context.consuming_function not in (None, "flatten", "one", "try")
+    if late and late.is_misplaced:
+        # A misplaced star shows that all elements are meant: `x.id[*]` means `x[*].id`.
+        # The reader's own element stays first if it has a splat with steps, as in `x[count.index].disk[*].size`.
+        if _reads_list(skipped, end):
+            # Brackets leave the choice to the author, as they do below.
+            yield from map(manual, own) if context.is_alone_in_brackets else own
+        yield from for_all
+    elif (ends_in_splat or expects_flat_list) and _reads_list(skipped, end):
+        # One element has a list too, so the list of all elements' lists is only a guess.
+        # For example, `length(x[0].ips)` counts addresses, but `length(x[*].ips)` counts instances.
+        for_all = [guess(fix, "all instances" if block else "all elements") for fix in for_all]
+    elif ends_in_splat or context.consuming_function in ("length", "one"):
+        # The code expects a list, so `x[*].id` is probably meant.
+        # The fix is manual, because an attribute of unknown type can be a list too.
+        yield from map(manual, for_all)
+    is_optional = block is not None and is_switch(context.module, block)
+    if is_optional and is_in_empty_join(context):
+        # Prefer the splat, because `join("", x[*].id)` is the old idiom for reading an optional instance.
+        yield from all_elements(skipped, block, steps)
+    yield from own
+    has_several_instances = block is not None and not is_optional and instances_of(context.module, block).length != 1
+    if own and context.is_alone_in_brackets and has_several_instances:
+        # The author has to choose, because `instances = [x.id]` may mean the matching instance or all instances.
+        yield from map(alternative, all_elements(skipped, block, each_steps))
+
+    if is_optional:
+        yield from _optional_instance(skipped)
+        if context.is_in_string or template_uses(context):
+            # `_optional_instance` has already offered a splat for strings and templates, so don't add a second one.
+            return
+    yield from likely_element(context, skipped.collection, steps)
+
+    # Offer a map of all elements, unless the code suggests a single value, as `"id-${x.id}"` and `[x.id]` do.
+    is_element = context.is_in_string or context.is_alone_in_brackets
+    if not _has_count(block) and not is_element:
+        by_key = with_keys(context, skipped.collection_code, each_steps)
+        yield manual(by_key) if late else by_key
+    yield from for_all
+    yield from flat_list_fixes(skipped, _as_list(skipped, block))
+    if _has_count(block):
+        yield first_element(context, skipped.collection_code, steps)
+    if block:
+        yield from with_known_keys(context, skipped.collection_code, block, steps)
+
+
+def all_elements(skipped: SkippedKey, block: Declaration | None, steps: str) -> Iterator[Fix | None]:
+    """Yields the candidates that apply `steps` to every element, such as `x[*].id` if `steps` is `.id`."""
+    context = skipped.context
+    every = f"{_as_list(skipped, block)}[*]{steps}"
+    # For `[x.id]`, offer `x[*].id` without the outer brackets.
+    # Don't let `--unsafe` apply that, because the author may have meant a single instance, such as `[x[0].id]`.
+    yield for_update(without_brackets(context, every))
+    if context.is_in_string:
+        yield from string_fixes(context, every)
+    elif _has_count(block):
+        yield as_unsafe(replace_node(context, every))
+    else:
+        yield from list_fixes(context, skipped.collection, steps)
+
+
+def with_known_keys(context: NodeContext, code: str, block: Declaration, steps: str) -> Iterator[Fix | None]:
+    """Yields a guess for each known key of `block`. `code` refers to the block, and `steps` follows the key."""
+    for key in known_keys(context.module, block)[:_MAX_KEYS]:
+        yield guess(replace_node(context, f"{code}[{key}]{steps}"), "only this instance")
+
+
+def _readings_of_star(skipped: SkippedKey, block: Declaration | None, late: LateSplat) -> Iterator[Fix | None]:
+    """Yields the candidates for all elements of `x.disk[*].size`, with and without the later star."""
+    yield from map(manual, all_elements(skipped, block, late.steps))
+    if late.other_steps:
+        yield from map(manual, all_elements(skipped, block, late.other_steps))
+
+
+def _optional_instance(skipped: SkippedKey) -> Iterator[Fix | None]:
+    """Yields the candidates for `x.id`, where `x` has one instance or none."""
+    context = skipped.context
+    first = f"{skipped.collection_code}[0]{skipped.steps_code()}"
+    every = f"{skipped.collection_code}[*]{skipped.steps_code()}"
+    # The usual fix is `one(x[*].id)`, which gives null if `x` has no instance. There are two exceptions:
+    # - Where null fails, as in a string, `one` would gain nothing. So offer the simpler `x[0].id`.
+    #   In a string, also offer `join("", x[*].id)`, which gives "" if `x` has no instance.
+    # - In `try`, null wouldn't trigger the fallback. So offer `x[0].id` first.
+    if context.is_in_string:
+        yield as_unsafe(replace_node(context, first))
+        yield for_update(replace_node(context, f'join("", {every})'))
+    elif null_fails_at(context):
+        # Don't let `--unsafe` apply `x[0].id` in the variables of a template, because some templates do handle null.
+        # For example, `%{ if id != null }` expects null if `x` has no instance, but `x[0].id` would fail instead.
+        fix = replace_node(context, first)
+        yield for_update(fix) if template_uses(context) else as_unsafe(fix)
+    else:
+        if context.enclosing_try:
+            yield as_unsafe(replace_node(context, first))
+        yield as_unsafe(without_brackets(context, every))
+        yield as_unsafe(replace_node(context, f"one({every})"))
+    if template_uses(context):
+        yield guess(replace_node(context, every), "if the template takes a list")
+
+
+def _ends_in_splat(skipped: SkippedKey) -> bool:
+    return isinstance(skipped.steps[-1], FullSplatStep | LegacySplatStep)
+
+
+def _reads_list(skipped: SkippedKey, end: int | None) -> bool:
+    """Returns whether the steps before number `end` are known to give a list for each element, as in `x.ips`."""
+    steps = skipped.node.steps[skipped.at : end]
+    return apply_steps(skipped.element, steps, skipped.context.scope).is_sequence
+
+
+def _has_count(block: Declaration | None) -> bool:
+    return block is not None and block.repetition is Repetition.COUNT
+
+
+def _as_list(skipped: SkippedKey, block: Declaration | None) -> str:
+    """Returns the code for the list of all elements."""
+    return skipped.collection_code if _has_count(block) else f"values({skipped.collection_code})"

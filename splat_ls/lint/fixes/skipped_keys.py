@@ -1,0 +1,75 @@
+"""The fixes that lists, maps and a block's instances share if a key or a star is missing, as in `x.id`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from splat_ls.hcl.evaluate.evaluate import apply_steps
+from splat_ls.hcl.syntax.nodes import has_splat
+from splat_ls.hcl.syntax.unparse import equivalent_steps
+from splat_ls.lint.fixes.fix import Applicability, Fix, alternative, guess, manual, sorted_by_key
+from splat_ls.lint.fixes.keep_order import order_to_keep
+from splat_ls.lint.fixes.one_element import own_element
+from splat_ls.lint.fixes.replace import replace_node
+from splat_ls.lint.heuristics.late_index import Likelihood, late_index
+from splat_ls.lint.heuristics.late_splat import with_inner_stars
+from splat_ls.terraform.semantic.skipped_key import SkippedKey
+
+
+def with_moved_index(skipped: SkippedKey, others: Iterable[Fix | None]) -> Iterator[Fix | None]:
+    """Yields `others`, and the fix that writes `x.id[i]` as `x[i].id` if the index may come too late.
+
+    `others` are the fixes that leave the index where it is, such as `x[count.index].id[i]`.
+    """
+    late = late_index(skipped)
+    if late is None:
+        yield from others
+        return
+    text = skipped.context.source_text
+    index = equivalent_steps(skipped.node, text, late.at, late.at + 1)
+    before = skipped.steps_code(end=late.at)
+    after = equivalent_steps(skipped.node, text, late.at + 1)
+    moved = replace_node(skipped.context, skipped.collection_code + index + before + after)
+    if late.likelihood is Likelihood.PROBABLE:
+        yield moved
+        yield from others
+    elif late.likelihood is Likelihood.AMBIGUOUS:
+        # Put the second reading before the guesses in `others`, because the menu only has room for five fixes.
+        # For example, a block with three known keys gets a guess for each key.
+        fixes = list(filter(None, others))
+        yield from (fix for fix in fixes if fix.applicability is not Applicability.GUESS)
+        yield alternative(moved)
+        yield from (fix for fix in fixes if fix.applicability is Applicability.GUESS)
+    else:
+        yield from others
+        yield guess(moved, "moves the index")
+
+
+def flat_list_fixes(skipped: SkippedKey, list_code: str) -> Iterator[Fix | None]:
+    """Yields the fixes for two lists that both lack their star, such as `flatten(x[*].nics[*].ip)` for `x.nics.ip`.
+
+    `list_code` is the collection as a list: `x`, or `values(x)` for a map.
+    """
+    context = skipped.context
+    if steps := with_inner_stars(skipped):
+        # The reader's own element comes first, because the flat list would plan too, but with other values.
+        # For example, with `count = length(x)`, each instance would get the addresses of all hosts.
+        yield from map(manual, own_element(context, skipped.collection, steps))
+    elif _iterates_over_inner_lists(skipped):
+        steps = skipped.steps_code()
+    else:
+        return
+    code = f"{list_code}[*]{steps}"
+    if context.consuming_function != "flatten":
+        code = f"flatten({code})"
+    fix = replace_node(context, code)
+    yield sorted_by_key(fix) if order_to_keep(context, skipped.collection) else fix
+
+
+def _iterates_over_inner_lists(skipped: SkippedKey) -> bool:
+    """Returns whether a loop or `dynamic` block takes the list that each element has, as `for nic in x.nics` does."""
+    context = skipped.context
+    is_iterated = context.consuming_loop is not None or context.is_dynamic_for_each
+    if not is_iterated or has_splat(skipped.node):
+        return False
+    return apply_steps(skipped.element, skipped.steps, context.scope).is_sequence

@@ -1,0 +1,142 @@
+### A map that lacks its key gets the fixes of a block with `for_each`
+output "a" { value = join(",", var.sites.name) }
+#>                             ^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `name`
+#> manual: Use `values(var.sites)[*].name`
+
+variable "cloud" { type = object({ regions = map(object({ name = string })) }) }
+output "a" { value = join(",", var.cloud.regions.name) }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `var.cloud.regions` is a map, so it needs a key before `name`
+#> manual: Use `values(var.cloud.regions)[*].name`
+
+locals { by_name = { for host in var.hosts : host.name => host } }
+output "a" { value = join(",", local.by_name.name) }
+#>                             ^^^^^^^^^^^^^^^^^^ error type-mismatch: `local.by_name` is a map, so it needs a key before `name`
+#> manual: Use `values(local.by_name)[*].name`
+
+locals { pools = { a = { size = 1 }, b = { size = 2 } } }
+output "a" { value = local.pools.size }
+#>                   ^^^^^^^^^^^^^^^^ error unknown-attribute: `local.pools` is a map, so it needs a key before `size`
+#> manual: Use `{ for k, o in local.pools : k => o.size }` (keeps the keys)
+#> manual: Use `values(local.pools)[*].size`
+
+variable "pools" { default = { a = { size = 1 }, b = { size = 2 } } }
+output "a" { value = sum(var.pools.size) }
+#>                       ^^^^^^^^^^^^^^ warning unknown-attribute: With its default, `var.pools` is a map, so it needs a key before `size`
+#> manual: Use `values(var.pools)[*].size`
+
+variable "pools" {
+  type    = map(object({ size = number }))
+  default = { a = { size = 1 }, b = { size = 2 } }
+}
+output "a" { value = var.pools.size }
+#>                   ^^^^^^^^^^^^^^ warning unknown-attribute: With its default, `var.pools` has no `size`
+#> manual: Use `{ for k, o in var.pools : k => o.size }` (keeps the keys)
+#> manual: Use `values(var.pools)[*].size`
+
+### A late star on a map is moved
+variable "pools" {
+  type    = map(object({ size = number }))
+  default = { a = { size = 1 }, b = { size = 2 } }
+}
+output "a" { value = var.pools.size[*] }
+#>                   ^^^^^^^^^^^^^^^^^ warning unknown-attribute: With its default, `var.pools` has no `size`
+#> manual: Use `values(var.pools)[*].size`
+#> manual: Use `{ for k, o in var.pools : k => o.size }` (keeps the keys)
+
+output "a" { value = join(",", var.sites.name[*]) }
+#>                             ^^^^^^^^^^^^^^^^^ warning type-mismatch: `var.sites` is a map, so it needs a key before `name`
+#> manual: Use `values(var.sites)[*].name`
+
+variable "vms" { type = map(object({ name = string, disk = object({ size = number }) })) }
+output "a" { value = var.vms.disk[*].size }
+#>                   ^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.vms` is a map, so it needs a key before `disk`
+#> manual: Use `values(var.vms)[*].disk.size`
+#> manual: Use `values(var.vms)[*].disk[*].size`
+#> manual: Use `{ for k, o in var.vms : k => o.disk.size }` (keeps the keys)
+
+resource "terraform_data" "a" {
+  for_each = var.sites
+  input    = join(",", var.sites.name[*])
+#>                     ^^^^^^^^^^^^^^^^^ warning type-mismatch: `var.sites` is a map, so it needs a key before `name`
+#> manual: Use `values(var.sites)[*].name`
+#> manual: Use `each.value.name[*]`
+}
+
+### A late key on a map is moved
+output "a" { value = var.sites.name["eu"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.sites` is a map, so it needs a key before `name`
+#> manual: Use `var.sites["eu"].name`
+
+locals { pools = { a = { size = 1 }, b = { size = 2 } } }
+resource "terraform_data" "a" {
+  for_each = local.pools
+  input    = local.pools.size[each.key]
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.pools` is a map, so it needs a key before `size`
+#> manual: Use `local.pools[each.key].size`
+}
+
+locals { teams = { a = { users = { a = "ann" } }, b = { users = { b = "bob" } } } }
+output "a" { value = [for key, team in local.teams : local.teams.users[key]] }
+#>                                                   ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.teams` is a map, so it needs a key before `users`
+#> manual: Use `local.teams[key].users`
+#> manual: Use `team.users[key]`
+
+### A position isn't taken for the key of a map
+output "a" { value = var.sites.name[0] }
+#>                   ^^^^^^^^^^^^^^^^^ error type-mismatch: `var.sites.name` is an object, so it has no `[0]`
+
+resource "terraform_data" "a" {
+  count = 2
+  input = var.sites.name[count.index]
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `var.sites.name` is an object, so it has no `[count.index]`
+}
+
+### The reader's own element of a map comes first
+resource "terraform_data" "a" {
+  for_each = var.sites
+  input    = var.sites.tags["Team"]
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.sites` is a map, so it needs a key before `tags`
+#> unsafe: Use `each.value.tags["Team"]`
+#> manual: Use `{ for k, o in var.sites : k => o.tags["Team"] }` (keeps the keys)
+#> manual: Use `values(var.sites)[*].tags["Team"]`
+}
+
+resource "terraform_data" "a" {
+  for_each = var.sites
+  input    = var.sites.ips[0]
+#>           ^^^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `ips`
+#> manual: Use `each.value.ips[0]`
+#> manual: Use `{ for k, o in var.sites : k => o.ips[0] }` (keeps the keys)
+#> manual: Use `values(var.sites)[*].ips[0]`
+}
+
+variable "vms" { type = map(object({ name = string, nics = list(object({ ip = string })) })) }
+resource "terraform_data" "a" {
+  for_each = var.vms
+  input    = var.vms.nics[*].ip
+#>           ^^^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.vms` is a map, so it needs a key before `nics`
+#> manual: Use `each.value.nics[*].ip`
+#> manual: Use `{ for k, o in var.vms : k => o.nics[*].ip }` (keeps the keys)
+#> manual: Use `values(var.vms)[*].nics[*].ip`
+}
+
+### A name that works as a key of the map is left alone
+variable "pools" {
+  type    = map(object({ name = string, ips = list(string) }))
+  default = { name = { name = "a", ips = ["10.0.0.1"] } }
+}
+output "a" { value = var.pools.name.ips[*] }
+
+variable "pools" {
+  type    = map(object({ name = string }))
+  default = { a = { name = "a" } }
+}
+output "a" { value = try(var.pools.name, "none") }
+
+### A declared object isn't taken for a map
+variable "vm" {
+  type    = object({ disk = object({ size = number }) })
+  default = { disk = { size = 1 } }
+}
+output "a" { value = var.vm.size[*] }
+#>                   ^^^^^^^^^^^^^^ error unknown-attribute: `var.vm` has no `size`
