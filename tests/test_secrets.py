@@ -90,6 +90,11 @@ resource "terraform_data" "each" {
   input    = [each.value, each.value == "" ? each.key : "${each.key}!"]
 }
 resource "terraform_data" "copy" { input = local.s }
+resource "other_thing" "written" {
+  count = 2
+  whole = local.s
+  inner = { a = local.s, b = "public" }
+}
 """
 USES = [
     "local.s",
@@ -124,6 +129,8 @@ USES = [
     "{ for k, o in terraform_data.keyed : k => 1 }",
     "terraform_data.off[0].id",
     "terraform_data.copy[*].output.a",
+    "other_thing.written[*].inner.a",
+    "other_thing.written[*].whole[keys(local.s)[0]]",
 ]
 MAIN = BLOCKS + "".join(f"locals {{\n  use_{number} = {use}\n}}\n" for number, use in enumerate(USES))
 FORMATS = ("full", "concise", "json", "sarif", "github", "gitlab")

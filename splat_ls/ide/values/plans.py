@@ -91,6 +91,8 @@ class Plans(Record, dict=True):
     unknown_variables: frozenset[str] = frozenset()
     """The addresses of the variables whose values are ignored, so that only their types are known."""
     budget: int = _TABLE_BUDGET
+    part: Callable[[Value], Value] | None = None
+    """Picks the part of each value to show, such as one tag of a resource's `tags`."""
 
     @property
     def _environments(self) -> Mapping[str, Module]:
@@ -195,8 +197,11 @@ class Plans(Record, dict=True):
             if spent > self.budget:
                 break
             plan = module.without_passwords().with_unknown(self.unknown_variables)
-            samples[name] = _sample(_in_module(self.context, plan), budget=self.budget // len(self._environments))
-            spent += samples[name].cost
+            sample = _sample(_in_module(self.context, plan), budget=self.budget // len(self._environments))
+            if self.part:
+                sample = replace(sample, values={keys: self.part(value) for keys, value in sample.values.items()})
+            samples[name] = sample
+            spent += sample.cost
         return samples
 
     @cached_property

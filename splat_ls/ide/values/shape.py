@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from splat_ls.base.record import Record, replace
+from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.hcl.syntax.nodes import (
@@ -37,7 +38,7 @@ from splat_ls.terraform.semantic.definitions import local_value, through_locals
 from splat_ls.terraform.semantic.optional_collections import optional_collection
 from splat_ls.terraform.semantic.references import exact_address, whole_block
 from splat_ls.terraform.semantic.splat_site import SplatRole
-from splat_ls.terraform.semantic.splats import plain_splat
+from splat_ls.terraform.semantic.splats import Splat, plain_splat
 
 
 class Shape(Record):
@@ -167,15 +168,20 @@ def _as_written(plans: Plans) -> Planned | None:
     """Returns the values of the resource argument that a splat reads, if the splat's value isn't fully known.
 
     For `aws_subnet.private[*].cidr_block`, these are the values of `cidr_block = …` in `aws_subnet.private`.
+    For `aws_subnet.private[*].tags.Name`, they're only the `Name` in each value of `tags = …`.
 
     These values are only displayed. No finding or conversion may rely on them, because a provider can change them.
     For example, a provider may store a name in lower case.
     """
-    argument = _splatted_argument(plans.context)
-    if argument is None or all(value.is_wholly_known for value in plans.values):
+    splat = plain_splat(plans.context)
+    argument = _splatted_argument(splat) if splat else None
+    if splat is None or argument is None or all(value.is_wholly_known for value in plans.values):
         return None
-    written = Plans(argument, budget=plans.budget).without_placeholders()
-    view = partial(_telling_outline, argument)
+    inner_steps = splat.site.each_steps[1:]
+    part = partial(apply_steps, steps=inner_steps, scope=splat.context.scope) if inner_steps else None
+    written = Plans(argument, budget=plans.budget, part=part).without_placeholders()
+    # Only let the argument's code decide on the outline of the whole value, because a part of a `for` needn't be a map.
+    view = partial(_telling_outline, splat.context if inner_steps else argument)
     # Give up if no value is worth showing. Nulls don't count: with `ipv6_cidr_block = null`, the provider sets a value.
     if not any(view(value) for value in written.values if not value.is_null):
         return None
@@ -188,13 +194,13 @@ def _as_written(plans: Plans) -> Planned | None:
     return replace(table, label=label, is_written=True)
 
 
-def _splatted_argument(context: NodeContext) -> NodeContext | None:
+def _splatted_argument(splat: Splat) -> NodeContext | None:
     """Returns the expression of the resource argument that a splat reads.
 
     For `aws_subnet.a[*].tags` or `values(aws_subnet.a)[*].tags`, that's the code after `tags =` in `aws_subnet.a`.
     """
-    splat = plain_splat(context)
-    if splat is None or splat.role is SplatRole.MAP or len(splat.site.each_steps) != 1:
+    context = splat.context
+    if splat.role is SplatRole.MAP or not splat.site.each_steps:
         return None
     source = splat.site.source
     if isinstance(source, Call) and source.name == "values" and source.arguments:
