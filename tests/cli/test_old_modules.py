@@ -1,4 +1,4 @@
-"""No fix is automatic in a module for Terraform 0.11, which can't read `[*]`."""
+"""No fix is automatic in a module for Terraform 0.11, which can't read `[*]`. No fix adds `one` before 0.15."""
 
 import json
 
@@ -93,3 +93,42 @@ def test_a_module_that_keeps_terraform_out_is_fixed(splat_ls, constraints):
     splat_ls.write({"versions.tf": requiring(constraints), "versions.tofu": requiring(">= 1.8"), "main.tf": MAIN})
     assert splat_ls("fix").err == ""
     assert "[*]" in splat_ls.read("main.tf")
+
+
+SWITCH = """\
+variable "on" { default = false }
+resource "aws_eip" "nat" { count = var.on ? 1 : 0 }
+resource "aws_instance" "web" {}
+output "a" { value = %s }
+"""
+REPAIRED_WITH_ONE = [
+    "aws_eip.nat[0].id",
+    "aws_eip.nat.id",
+    "element(aws_eip.nat[*].id, 0)",
+    "aws_instance.web.ebs_block_device[0].volume_id",
+    "aws_instance.web.ebs_block_device.0.volume_id",
+]
+
+
+@pytest.mark.parametrize("value", REPAIRED_WITH_ONE)
+@pytest.mark.parametrize("constraints", ["~> 0.13.0", ">= 0.13.0, < 0.15", "0.14.11"])
+def test_no_fix_adds_one_where_every_release_lacks_it(splat_ls, constraints, value):
+    splat_ls.write({"versions.tf": requiring(constraints), "main.tf": SWITCH % value})
+    ran = splat_ls("check")
+    assert ran.status == 1
+    assert "one(" not in ran.out
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == SWITCH % value
+
+
+@pytest.mark.parametrize("value", REPAIRED_WITH_ONE)
+@pytest.mark.parametrize("constraints", [">= 0.13", "~> 0.14", "<= 0.15.0", "< 0.0.0"])
+def test_a_fix_adds_one_if_any_release_has_it(splat_ls, constraints, value):
+    splat_ls.write({"versions.tf": requiring(constraints), "main.tf": SWITCH % value})
+    assert "Use `one(" in splat_ls("check").out
+
+
+def test_a_fix_keeps_a_call_to_one_that_the_author_has_written(splat_ls):
+    splat_ls.write({"versions.tf": requiring("~> 0.14.0"), "main.tf": SWITCH % "one(aws_eip.nat[*]).*.id"})
+    splat_ls("fix")
+    assert splat_ls.read("main.tf") == SWITCH % "one(aws_eip.nat[*])[*].id"

@@ -22,6 +22,7 @@ from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.conversion import Conversion
+from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
@@ -94,6 +95,8 @@ def _only(context: NodeContext, condition: Expression, result: Expression) -> Co
             address = context.placed.text_of(counted).removesuffix("[*]")
         case _:
             return None
+    if lacks_one_function(context.module):
+        return None
     block = context.module.declaration(address)
     reference = unwrap(result)
     if block is None or not is_switch(context.module, block) or not isinstance(reference, Traversal):

@@ -88,6 +88,13 @@ def test_titles(marked, title):
     assert titles(marked) == [title]
 
 
+@pytest.mark.parametrize(("constraints", "is_offered"), [("~> 0.14.0", False), (">= 0.14", True)])
+def test_no_rewrite_adds_one_where_the_release_lacks_it(constraints, is_offered):
+    idiom = OUTPUT % "$0length(terraform_data.switch) > 0 ? terraform_data.switch[0].id : null"
+    files = {"main.tf": SWITCH, "versions.tf": f'terraform {{\n  required_version = "{constraints}"\n}}\n'}
+    assert any("one(" in action.title for action in menu(idiom, files)) is is_offered
+
+
 @pytest.mark.parametrize(
     "marked",
     [
