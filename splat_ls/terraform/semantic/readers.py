@@ -21,7 +21,7 @@ from splat_ls.hcl.syntax.nodes import (
     Variable,
     step_name,
 )
-from splat_ls.terraform.index.declaration import owner_address
+from splat_ls.terraform.index.declaration import Repetition, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.expected_type import expectation
 from splat_ls.terraform.module.module import Module
@@ -124,6 +124,28 @@ def affected_attributes(
 def decides_instances(attribute: AttributeContext) -> bool:
     """Returns whether an attribute is a `count`, `for_each` or `enabled`, or can affect such an argument."""
     return any(repetition_of(placed) for placed in chain([attribute.placed], affected_attributes(attribute)))
+
+
+def feeds_for_each(attribute: AttributeContext) -> bool:
+    """Returns whether an attribute is a top-level block's `for_each`, or is read by one.
+
+    OpenTofu's `enabled` counts too, because it also refuses a sensitive value. `count` accepts one.
+    The value is followed through locals, and into the modules that it's passed to.
+    """
+    waiting = [attribute]
+    seen = set()
+    for current in waiting:
+        if current.identity in seen:
+            continue
+        seen.add(current.identity)
+        if repetition_of(current.placed) in (Repetition.FOR_EACH, Repetition.ENABLED):
+            return True
+        if current.placed.blocks[0].type == "locals":
+            uses = readers(current.module, f"local.{current.placed.attribute.name}")
+        else:
+            uses = readers_in_child(current)
+        waiting += [use.attribute for use in uses]
+    return False
 
 
 def iterating_attributes(for_each: PlacedAttribute) -> Iterator[PlacedAttribute]:
