@@ -24,8 +24,7 @@ class CountUnknown(ExpressionRule):
 
         count = length(aws_instance.web)
 
-    The rule also reports a module's argument that makes a `count` inside that module unknown. For example, it reports
-    `vpc_id = aws_vpc.main.id` if the module has `count = var.vpc_id != "" ? 1 : 0`.
+    The rule also reports a module's argument that makes a `count` inside that module unknown.
 
     OpenTofu's `enabled` is checked like `count`.
 

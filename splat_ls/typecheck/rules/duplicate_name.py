@@ -19,10 +19,8 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    It's an error if both declarations are in the same file, and a warning otherwise. Files are only compared with each
-    other if their folder has a `terraform` block, because other folders often hold unrelated snippets.
-
-    An override file may repeat a name, and so may a `.tofu` file that replaces a `.tf` file.
+    Declarations in different files are only compared if their folder has a `terraform` block, because other folders
+    often hold unrelated snippets.
 
     `fix` changes nothing, even with `--unsafe`.
     """
@@ -60,6 +58,7 @@ variable "zone" {
             return
         index = module.sources.index
         for declaration in index.redeclarations.get(block, ()):
+            # Skip an override file, because it changes a block by repeating the block's name.
             if is_override(declaration.path):
                 continue
             written = index.written(declaration.address)
