@@ -3,7 +3,11 @@
     python -m scripts.update_schemas SOURCE …
 
 A source is a wheel of CDK Terrain's bindings, whose generated JavaScript names each attribute with its type, or the
-output of `terraform providers schema -json`. See docs/maintenance.md for how sources are merged.
+output of `terraform providers schema -json`.
+
+Each source is merged into the existing table, so the order of the sources doesn't matter.
+An attribute that a major version removed stays valid for the older versions.
+A type that differs between versions becomes unknown, so that it can't cause a false finding.
 """
 
 from __future__ import annotations

@@ -12,8 +12,6 @@ class InvalidSyntax(SyntaxRule):
         [for host in var.hosts host.id]             # needs a `:` after var.hosts
         [for host in var.hosts : host.id => host]   # needs braces instead of brackets
 
-    If one line of a multi-line object, list, call or loop body is broken, the other lines are still checked.
-
     The rule also reports a block with wrong line breaks or an invalid label:
 
         content { allow {} }                        # a block on one line can't contain another block
@@ -21,8 +19,7 @@ class InvalidSyntax(SyntaxRule):
         ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
-    splat-ls can read such a block anyway, so it still checks and fixes the code inside. The same goes for a block that
-    sets an argument twice, which is also a syntax error.
+    Setting an argument twice is a syntax error too.
 
     Code that's pasted from a web page often has no-break spaces, curly quotes or long dashes. These are only allowed in
     strings and comments. The message names the character, as in "Unexpected no-break space (U+00A0)". A block may have
@@ -33,8 +30,6 @@ class InvalidSyntax(SyntaxRule):
     you ignore this rule.
 
     Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
-
-    A Jinja template isn't valid code, even if its name ends in `.tf`. List such files in the `exclude` setting.
 
     `fix` changes nothing in an expression that has a `syntax-error`, but it still fixes the rest of the file.
     """

@@ -33,6 +33,7 @@ def check_tfvars(
     """Yields the findings of a tfvars file, each with the span of its variable's `type`.
 
     Only the variables whose `type` is in one of the files `typed_in` are checked.
+    So the value of a variable that's declared in JSON is never checked.
     An ignore comment at a variable's `type` hides the findings for that variable in all tfvars files.
     """
     tree = module.sources.tfvars.get(path)

@@ -18,6 +18,7 @@ from splat_ls.hcl.value.unify import unify
 from splat_ls.hcl.value.value import Value, any_member, any_of, list_value, repeated_value, tuple_value
 
 _MAX_PRODUCT: Final = 1000
+"""The maximum number of rows that `setproduct` computes. A larger result is unknown."""
 
 
 def _union(*sets: Value) -> Value:

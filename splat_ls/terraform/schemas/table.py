@@ -41,6 +41,7 @@ _RELEASED_MAJORS: Final = {"gitlab": 19, "mongodbatlas": 2, "oci": 8, "okta": 6}
 
 The tables lag behind because they're generated from CDK bindings (see `README.md`), and these releases have none.
 An outdated table isn't used for a module that allows a newer major version, because the types may have changed.
+An entry has no effect once the table has that version.
 """
 
 

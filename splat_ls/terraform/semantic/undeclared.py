@@ -1,6 +1,7 @@
 """Finds the references that nothing declares.
 
 Nothing is evaluated, because the engines refuse such a reference even in `try`, and in a branch that isn't taken.
+Two rare mistakes pass: a wrong name after `path.`, and `output.x` if the module has an output `x`.
 """
 
 from __future__ import annotations
