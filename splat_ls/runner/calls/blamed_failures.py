@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.syntax.items import Block, attributes_in
@@ -107,7 +107,10 @@ def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
         return
     splats = _splats_for_open_types(caller, call, child)
     evidence = Evidence.WRONG_TYPE if splats else Evidence.CERTAIN
-    for failure in failures_in_call(source, evidence):
+    reported: set[Hashable] = set()
+    for failure in sorted(failures_in_call(source, evidence), key=lambda failure: failure.is_from_sample):
+        if failure.identity in reported:
+            continue
         values = without_placeholders(failure, caller)
         recurrence = failure.recurs_from(values)
         if not is_reportable(failure.site, recurrence) or not evidence.accepts(recurrence):
@@ -116,9 +119,11 @@ def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
             continue
         suspects = culprits(failure, values, child, evidence)
         if failure.is_certain:
+            reported.add(failure.identity)
             yield BlamedFailure(replace(failure, context=None), variable=next(suspects, None))
         elif splat := next((variable for variable in suspects if variable in splats), None):
             # An uncertain failure is only reported if one of the arguments in `splats` is to blame.
+            reported.add(failure.identity)
             yield BlamedFailure(replace(failure, context=None), variable=splat)
 
 

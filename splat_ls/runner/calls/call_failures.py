@@ -2,6 +2,9 @@
 
 If the instances of a call get different arguments, each instance is evaluated separately. Blocks that the arguments
 switch off are skipped. Nested calls are followed recursively, and each failure records the path of calls to it.
+
+A *large call* has too many instances for that. It's evaluated as a whole, which finds the failures that all instances
+have. Then its first instances, the *sample*, are evaluated separately.
 """
 
 from __future__ import annotations
@@ -57,6 +60,22 @@ class Evidence(Enum):
         return failure.stops >= Stops.WITH_ANY_ELEMENT
 
 
+class _LargeCalls(Enum):
+    """How to evaluate a large call."""
+
+    WHOLE = "once for all of its instances"
+    SAMPLE = "once for each of its first instances"
+    BOTH = "as a whole, and then by sample"
+
+
+class _Budget(Record):
+    """Limits the evaluations of a call and of the calls nested in it."""
+
+    instances: int
+    """How many instances may be evaluated one by one."""
+    large_calls: _LargeCalls
+
+
 class ChildFailure(Record):
     """A failure in a called module."""
 
@@ -64,6 +83,12 @@ class ChildFailure(Record):
     failure: Failure
     is_certain: bool
     """Whether the failing code and all calls that lead to it are definitely reached."""
+    is_from_sample: bool
+    """Whether the failure was found in one of the first instances of a large call.
+
+    Such a failure ranks below all others. An argument only gets one finding for similar failures, and users' baselines
+    and ignore comments name the rule of that finding. So a failure from a sample mustn't replace another.
+    """
     context: AttributeContext | None = None
     """The attribute with the values of the call. None while the failure is cached.
 
@@ -104,21 +129,25 @@ class ChildFailure(Record):
         return self.site.recurs_in(self.attribute.evaluated_from(module))
 
 
-def failures_in_call(argument: AttributeContext, evidence: Evidence, budget: int = _MAX_CALLS) -> list[ChildFailure]:
+def failures_in_call(argument: AttributeContext, evidence: Evidence) -> list[ChildFailure]:
     """Returns the failures in a call's child module and its descendants.
 
     `argument` is any argument of the `module` block, with the values of a plan.
     The path of each failure starts with this call.
     With `Evidence.CERTAIN`, only pass a call that's known to have an instance.
-    `budget` is how many instances of calls may be evaluated one by one.
+    A failure is listed twice if it's found both in a sample and outside of one.
     """
+    # Validate a fix without a sample, because each candidate would cost up to `_MAX_CALLS` more evaluations.
+    large_calls = _LargeCalls.WHOLE if evidence is Evidence.POSSIBLE else _LargeCalls.BOTH
+    return _failures_in_call(argument, evidence, _Budget(_MAX_CALLS, large_calls))
+
+
+def _failures_in_call(argument: AttributeContext, evidence: Evidence, budget: _Budget) -> list[ChildFailure]:
     child = argument.child
     if child is None or argument.called is None:
         return []
-    calls = _instances(argument, budget)
-    inner_budget = budget // len(calls)
     found: list[ChildFailure] = []
-    for call in calls:
+    for call, inner_budget in _evaluations(argument, budget):
         find = partial(_failures, child, call.called_by(argument.module), evidence, inner_budget)
         failures = call.shared(argument.module, (_failures, evidence, inner_budget), find)
         found += [failure.behind(call).with_context(argument.module) for failure in failures]
@@ -129,27 +158,42 @@ def failures_in_call(argument: AttributeContext, evidence: Evidence, budget: int
     return _distinct(found)
 
 
-def _instances(argument: AttributeContext, budget: int) -> list[CallStep]:
-    """Returns one `CallStep` per instance if the arguments read `each` or `count`, or else one for the whole call.
+def _evaluations(argument: AttributeContext, budget: _Budget) -> Iterator[tuple[CallStep, _Budget]]:
+    """Yields the instances of a call to evaluate, each with the budget for its nested calls.
 
-    A call whose instances are unknown, or more than `budget`, also gets just one.
+    The whole call is one `CallStep` if its instances are unknown, or if no argument reads `each` or `count`.
     """
     block = argument.placed.blocks[0]
     instances = known_instances(argument.module, argument.placed)
-    if 0 < len(instances) <= budget and any(map(instances[0].is_read_by, attributes_in(block))):
-        return [CallStep(block, instance.keys) for instance in instances]
-    return [CallStep(block)]
+    if not instances or not any(map(instances[0].is_read_by, attributes_in(block))):
+        yield CallStep(block), budget
+        return
+
+    first_instances = instances[: budget.instances]
+    share = replace(budget, instances=budget.instances // len(first_instances))
+    if len(instances) > budget.instances:
+        # Only the outermost large call is evaluated in both ways, and the calls inside it continue in the same way.
+        # Otherwise, each level of large calls would multiply the work.
+        if budget.large_calls is not _LargeCalls.SAMPLE:
+            yield CallStep(block), replace(budget, large_calls=_LargeCalls.WHOLE)
+        if budget.large_calls is _LargeCalls.WHOLE:
+            return
+        share = replace(share, large_calls=_LargeCalls.SAMPLE)
+    for instance in first_instances:
+        yield CallStep(block, instance.keys), share
 
 
-def _failures(child: Module, called: Module, evidence: Evidence, budget: int) -> list[ChildFailure]:
+def _failures(child: Module, called: Module, evidence: Evidence, budget: _Budget) -> list[ChildFailure]:
     """Returns the failures in `called`, which is `child` with the arguments of a call. Their `context` is None."""
+    is_sample = budget.large_calls is _LargeCalls.SAMPLE
     found: list[ChildFailure] = []
     for attribute in _reached_attributes(child, called, evidence):
         if _is_source(attribute.placed):
-            found += [replace(inner, context=None) for inner in failures_in_call(attribute, evidence, budget)]
+            found += [replace(inner, context=None) for inner in _failures_in_call(attribute, evidence, budget)]
         elif _may_fail(child, attribute.placed):
             failures = [site.failure for site in failure_sites(attribute) if _is_unexpected(site, evidence)]
-            found += [ChildFailure(ChildAttribute(attribute.placed), own, own.is_certain) for own in failures]
+            failing = ChildAttribute(attribute.placed)
+            found += [ChildFailure(failing, own, own.is_certain, is_from_sample=is_sample) for own in failures]
     return _distinct(found)
 
 
@@ -177,10 +221,13 @@ def _is_unexpected(site: FailureSite, evidence: Evidence) -> bool:
 
 
 def _distinct(failures: Sequence[ChildFailure]) -> list[ChildFailure]:
-    """Returns each failure once, although many instances and paths of calls can lead to it."""
+    """Returns each failure once, although many instances and paths of calls can lead to it.
+
+    A failure from a sample is kept separately, because the same failure may be too uncertain for the call as a whole.
+    """
     distinct: dict[Hashable, ChildFailure] = {}
     for failure in failures:
-        distinct.setdefault(failure.identity, failure)
+        distinct.setdefault((failure.identity, failure.is_from_sample), failure)
     return list(distinct.values())
 
 

@@ -92,7 +92,7 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
     # `at_argument` makes a failure an error if `is_wrong_splat_for_any_input` is true, and a warning otherwise.
     errors_first = sorted(by_address, key=lambda blamed: not is_wrong_splat_for_any_input(blamed, argument))
     found: dict[Hashable, ReportedViolation] = {}
-    for blamed in errors_first:
+    for blamed in sorted(errors_first, key=lambda blamed: blamed.failure.is_from_sample):
         child_cause = _cause_reported_in_child(blamed.failure, argument.module, rules)
         group = _group_of(blamed, child_cause)
         if group not in found:
@@ -101,7 +101,9 @@ def _in_called_module(argument: AttributeContext, rules: Sequence[Rule]) -> list
                 if _is_module_at_fault(blamed.failure, argument.module, rules):
                     found[group] = replace(found[group], child_violation=with_fix_locations(inner).violation)
     # List the violations that only this call reveals first, then those that also have a finding in the child module.
-    return sorted(found.values(), key=lambda reported: reported.child_code is not None)
+    own_first = sorted(found.values(), key=lambda reported: reported.child_code is not None)
+    # List the violations from a sample last, because a baseline's entry accepts the first finding of its rule and line.
+    return sorted(own_first, key=lambda reported: bool(reported.blamed and reported.blamed.failure.is_from_sample))
 
 
 def _is_module_at_fault(failure: ChildFailure, caller: Module, rules: Sequence[Rule]) -> bool:
