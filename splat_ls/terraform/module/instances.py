@@ -29,7 +29,7 @@ from splat_ls.hcl.value.value import (
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 
 MAX_INSTANCES: Final = 5_000
-"""With a larger `count`, the number of instances is treated as unknown."""
+"""With a larger `count`, a reference to the block is a tuple of unknown length."""
 
 _ID: Final = unknown_value(STRING, Nullness.NEVER, Tristate.NO, computed=Tristate.YES)
 _COMPUTED: Final = ("arn", "id", "self_link")
@@ -108,11 +108,10 @@ def repeated(repetition: Repetition, instance: Value, deciding: Value) -> Value:
                 return replace(instance, null=Nullness.MAYBE)
             return instance if enabled is Tristate.YES else replace(NULL, type=instance.type)
         case Repetition.COUNT:
-            count = convert(deciding, NUMBER, EvalState())
-            if count and isinstance(count.data, int) and 0 <= count.data <= MAX_INSTANCES:
-                return tuple_value([instance] * count.data)
-            is_large = bool(count and isinstance(count.data, int) and count.data > MAX_INSTANCES)
-            return replace(repeated_value(Kind.TUPLE, instance), is_truncated=is_large)
+            count = known_count(deciding)
+            if count is not None and count <= MAX_INSTANCES:
+                return tuple_value([instance] * count)
+            return replace(repeated_value(Kind.TUPLE, instance), is_truncated=count is not None)
         case Repetition.FOR_EACH:
             keys = _keys(deciding) if may_show(deciding, Detail.KEYS) else None
             members = None if keys is None else dict.fromkeys(keys, instance)
@@ -126,7 +125,20 @@ def has_instances(repetition: Repetition, deciding: Value) -> Tristate:
     """Returns whether a block of any type has instances, given the value of its `count`, `for_each` or `enabled`."""
     if repetition is Repetition.ENABLED:
         return has_truth(deciding, True)
-    return has_elements(repeated(repetition, ANY_OBJECT, deciding) if repetition is Repetition.COUNT else deciding)
+    if repetition is not Repetition.COUNT:
+        return has_elements(deciding)
+    count = known_count(deciding)
+    if count is None:
+        return Tristate.UNKNOWN
+    return Tristate.YES if count else Tristate.NO
+
+
+def known_count(deciding: Value) -> int | None:
+    """Returns the number of instances, given the value of a block's `count`. None if it's unknown or invalid."""
+    count = convert(deciding, NUMBER, EvalState())
+    if count and isinstance(count.data, int) and count.data >= 0:
+        return count.data
+    return None
 
 
 def _keys(for_each: Value) -> tuple[str, ...] | None:

@@ -21,7 +21,7 @@ from splat_ls.hcl.value.value import Tristate, Value, number_value, object_value
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import BlockScope, repeating_blocks, repetition_arguments
 from splat_ls.terraform.module.calls import shared_for_attribute
-from splat_ls.terraform.module.instances import ANY_OBJECT, has_instances, repeated
+from splat_ls.terraform.module.instances import has_instances, known_count
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import infer_attribute, inference_of, look_up
 
@@ -151,7 +151,7 @@ def _bindings(repetition: PlacedAttribute, deciding: Value) -> Iterator[tuple[In
         case Repetition.ENABLED if has_instances(Repetition.ENABLED, deciding) is Tristate.YES:
             yield 0, {}
         case Repetition.COUNT:
-            for index in range(repeated(Repetition.COUNT, ANY_OBJECT, deciding).length or 0):
+            for index in range(known_count(deciding) or 0):
                 yield index, {"count": object_value({"index": number_value(index)})}
         case Repetition.FOR_EACH if block.type == "dynamic":
             yield from ((key, {block.iterator: iterator}) for key, iterator in _iterators(deciding))
