@@ -93,7 +93,9 @@ def try_check_attribute(
             nonlocal is_truncated
             is_truncated |= attribute.inference.is_truncated
             if request == FOR_MESSAGES:
+                # Skip `_is_truncated_in_plan` while the user types, because editors don't show its warning.
                 return advised_findings(attribute, rules, settings)
+            is_truncated |= _is_truncated_in_plan(attribute)
             return check_attribute(attribute, rules, settings, request)
 
         whole = AttributeContext.of(module, placed)
@@ -109,6 +111,16 @@ def try_check_attribute(
         return [], Unchecked(placed.start, "This value is too deeply nested to be checked")
     except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other attributes.)
         return [], Unchecked.after_crash(placed.start, error)
+
+
+def _is_truncated_in_plan(attribute: AttributeContext) -> bool:
+    """Returns whether a value from tfvars or a default is too large to check an attribute with it."""
+    # Skip an attribute that can't fail, because no mistake is missed there, and evaluating it again takes time.
+    # A local or a module's argument still counts, because the code that reads it may fail.
+    is_passed_on = attribute.placed.blocks[0].type in ("locals", "module")
+    if not attribute.inference.may_fail and not is_passed_on:
+        return False
+    return attribute.in_plan.is_surely_evaluated and attribute.in_plan.inference.is_truncated
 
 
 def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], settings: Settings) -> list[Finding]:

@@ -91,7 +91,8 @@ def _finished(work: Callable[[EvalState], Value]) -> Value:
     """Runs `work` in a new state. If `work` definitely fails, returns an unknown value with `error` set."""
     state = new_state()
     attempt = state.attempt(partial(work, state), UNGUARDED)
-    return attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
+    value = attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
+    return replace(value, is_truncated=True) if state.is_truncated else value
 
 
 def _value(node: Expression, scope: Scope, state: EvalState) -> Value:

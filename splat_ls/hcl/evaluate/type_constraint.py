@@ -123,6 +123,7 @@ def conformed(value: Value, constraint: Expression, typed: Value, state: EvalSta
                 found = convert(value, typed.type, state)
     if found is None or found is value:
         return found
+    state.is_truncated |= value.is_truncated or found.is_truncated
     computed = any_of([value.computed, found.computed])
     return replace(
         found,
@@ -153,6 +154,7 @@ def _collection(value: Value, element: Expression, typed: Value, state: EvalStat
         return convert(value, wanted, state) or convert(empty, wanted, state)
     names = value.names
     whole = tuple_value(found) if names is None else object_value(dict(zip(names, found, strict=True)))
+    state.is_truncated |= whole.is_truncated
     return convert(whole, Type(wanted.kind, UNTYPED), state)
 
 

@@ -139,7 +139,7 @@ class Value(Record, dict=True):
     merged_map: Value | None = None
     """For a `merge` with unknown parts, an argument that's a map of objects. It shows what the members are like."""
     is_truncated: bool = False
-    """Whether the members were dropped because there were too many."""
+    """Whether members were dropped because there were too many. For a variable, they may be nested at any depth."""
     size: int = 1
     """A weighted count of the nested values, limited by `MAX_SIZE`. Long strings count extra."""
 
