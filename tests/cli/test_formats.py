@@ -187,3 +187,33 @@ def test_a_finding_links_to_the_page_on_its_subject(splat_ls):
     }
     rules = json.loads(splat_ls("check --format sarif").out)["runs"][0]["tool"]["driver"]["rules"]
     assert {rule["id"]: rule["helpUri"] for rule in rules}.items() >= urls.items()
+
+
+@pytest.fixture
+def linked(splat_ls):
+    """Makes dev/x.tf a link to a file with a finding."""
+    splat_ls.write({"shared/x.txt": "locals { a = [].*.id }\n", "dev/main.tf": ""})
+    (splat_ls.folder / "dev/x.tf").symlink_to("../shared/x.txt")
+    return splat_ls
+
+
+def test_github_names_the_target_of_a_link(linked):
+    assert ",file=shared/x.txt," in linked("check --format github dev").out
+
+
+def test_gitlab_names_the_target_of_a_link_but_fingerprints_the_link(linked):
+    (issue,) = json.loads(linked("check --format gitlab dev").out)
+    assert issue["location"]["path"] == "shared/x.txt"
+    (linked.folder / "dev/x.tf").unlink()
+    linked.write({"dev/x.tf": linked.read("shared/x.txt")})
+    (unlinked,) = json.loads(linked("check --format gitlab dev").out)
+    assert issue["fingerprint"] == unlinked["fingerprint"]
+
+
+def test_sarif_has_no_equal_related_locations(splat_ls):
+    code = 'variable "zones" {}\noutput "o" { value = var.zones[0] }\n'
+    splat_ls.write({"main.tf": code, "dev.tfvars": "zones = []\n", "prod.tfvars": 'zones = ["a"]\n'})
+    (splat_ls.folder / "test.tfvars").symlink_to("dev.tfvars")
+    (result,) = json.loads(splat_ls("check --format sarif").out)["runs"][0]["results"]
+    uris = [related["physicalLocation"]["artifactLocation"]["uri"] for related in result["relatedLocations"]]
+    assert uris == ["main.tf", "dev.tfvars"]

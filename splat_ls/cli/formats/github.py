@@ -10,9 +10,8 @@ from typing import Final
 
 from click import format_filename
 
-from splat_ls.cli.report import Report, repository
+from splat_ls.cli.report import Report, path_in_repository, repository
 from splat_ls.lint.settings import Severity
-from splat_ls.workspace.patterns import relative_path
 
 _COMMANDS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
 
@@ -28,7 +27,7 @@ def github(reports: Sequence[Report]) -> Iterator[str]:
         region = report.region
         start = region.start
         end = region.end
-        path = _escaped(format_filename(relative_path(report.path, folder)))
+        path = _escaped(format_filename(path_in_repository(report.path, folder)))
         path = path.replace(":", "%3A").replace(",", "%2C")
         # GitHub only allows columns if the annotation starts and ends on the same line.
         columns = f",col={start.column},endColumn={end.column}" if start.line == end.line else ""

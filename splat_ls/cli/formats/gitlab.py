@@ -10,21 +10,22 @@ from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from typing import Final
 
-from splat_ls.cli.report import Report, fingerprints, repository
+from splat_ls.cli.report import Report, fingerprints, path_in_repository, repository
 from splat_ls.lint.settings import Severity
 
 _SEVERITIES: Final = {Severity.ERROR: "critical", Severity.WARNING: "major"}
 
 
 def gitlab(reports: Sequence[Report]) -> Iterator[str]:
+    folder = repository()
     issues = [
         {
             "description": report.message,
             "check_name": report.finding.code,
             "fingerprint": sha256(repr(fingerprint).encode()).hexdigest(),
             "severity": _SEVERITIES.get(report.finding.severity, "minor"),
-            "location": {"path": fingerprint[0], "lines": {"begin": report.region.start.line}},
+            "location": {"path": path_in_repository(report.path, folder), "lines": {"begin": report.region.start.line}},
         }
-        for report, fingerprint in zip(reports, fingerprints(reports, repository()), strict=True)
+        for report, fingerprint in zip(reports, fingerprints(reports, folder), strict=True)
     ]
     yield from json.dumps(issues, indent=2).split("\n")

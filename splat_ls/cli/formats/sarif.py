@@ -17,11 +17,10 @@ from urllib.parse import quote
 
 from splat_ls import __version__
 from splat_ls.cli.problem import Problem, Problems
-from splat_ls.cli.report import Region, Report, fingerprints, repository
+from splat_ls.cli.report import Region, Report, fingerprints, path_in_repository, repository
 from splat_ls.lint.rule import LANGUAGE_MANUAL, Rule
 from splat_ls.lint.settings import Severity
 from splat_ls.rules import RULES
-from splat_ls.workspace.patterns import relative_path
 
 _SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
 _LEVELS: Final = {Severity.ERROR: "error", Severity.WARNING: "warning"}
@@ -76,12 +75,23 @@ def _result(report: Report, folder: str) -> dict[str, Any]:
         "locations": [_location(report.region, folder)],
     }
     if report.notes:
-        result["relatedLocations"] = [
-            {**_location(note.region, folder), "message": _message(f"{note.words} here")} for note in report.notes
-        ]
+        result["relatedLocations"] = _related_locations(report, folder)
     if finding.fixes:
         result["fixes"] = [_fix(report, folder)]
     return result
+
+
+def _related_locations(report: Report, folder: str) -> list[dict[str, Any]]:
+    """Returns the distinct locations of a finding's notes, because the schema rejects a file with duplicates.
+
+    For example, if test.tfvars is a link to dev.tfvars, the notes for both files have the location in dev.tfvars.
+    """
+    locations = []
+    for note in report.notes:
+        location = {**_location(note.region, folder), "message": _message(f"{note.words} here")}
+        if location not in locations:
+            locations.append(location)
+    return locations
 
 
 def _notification(level: str, problem: Problem, folder: str) -> dict[str, Any]:
@@ -123,17 +133,8 @@ def _region(region: Region) -> dict[str, int]:
 
 
 def _uri(path: str, folder: str) -> str:
-    """Returns a file's URI, relative to `folder` if possible.
-
-    A symbolic link is replaced by its target if the target is in `folder`.
-    GitHub can't show a finding in a file that's a symbolic link.
-    """
-    target = Path(os.path.realpath(path))
-    real_folder = os.path.realpath(folder)
-    if target.is_relative_to(real_folder):
-        relative = target.relative_to(real_folder).as_posix()
-    else:
-        relative = relative_path(path, folder)
+    """Returns a file's URI, relative to `folder` if possible."""
+    relative = path_in_repository(path, folder)
     # On Windows, a file on another drive has no relative path.
     if os.path.isabs(relative):
         return Path(relative).as_uri()
