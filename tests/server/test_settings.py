@@ -46,6 +46,11 @@ def test_an_unknown_setting_is_named_once(tmp_path: Path) -> None:
     assert editor.messages == ["splat-ls: Unknown setting `rules.legacy-spalt`. Did you mean `rules.legacy-splat`?"]
 
 
+def test_an_unknown_setting_is_named_even_if_it_is_empty(tmp_path: Path) -> None:
+    editor = Editor(tmp_path, settings={"var_files": [], "rules": []})
+    assert editor.messages == ["splat-ls: Unknown setting `var_files`. Did you mean `var-files`?"]
+
+
 def test_settings_are_merged_by_key(tmp_path: Path) -> None:
     """Null is what VS Code sends for a setting that somebody has removed."""
     options = {"rules": {"legacy-splat": "error", "map-splat": "off"}}
