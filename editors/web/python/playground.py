@@ -14,7 +14,8 @@ from typing import Any
 
 from splat_ls.base.document import Document, Encoding
 from splat_ls.hcl.syntax.lexer import INVALID, Token, lex
-from splat_ls.hcl.syntax.parser import parse_expression, why_unparsable
+from splat_ls.hcl.syntax.parser import parse_expression
+from splat_ls.hcl.syntax.why_unparsable import why_unparsable
 from splat_ls.server.connection import Connection
 
 _HEADER = re.compile(r"IDENT( IDENT| STRING)* LBRACE")
