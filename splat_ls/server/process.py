@@ -1,4 +1,7 @@
-"""Serves an editor over standard input and output, or over TCP."""
+"""Runs the language server as a process: sets up its log and its transport, and ends it when the editor ends.
+
+The transport is standard input and output, or TCP.
+"""
 
 from __future__ import annotations
 
