@@ -13,12 +13,12 @@ from splat_ls.rules import RULES
 
 def rules_command(*, output_format: str) -> None:
     """Prints all rules."""
-    formats = {"text": _text, "json": _json, "markdown": markdown}
+    formats = {"text": _text, "json": _json, "markdown": _markdown}
     click.echo("\n".join(formats[output_format]()))
 
 
-def markdown() -> Iterator[str]:
-    """Yields the lines of the manual's table of rules."""
+def _markdown() -> Iterator[str]:
+    """Yields the lines of a Markdown table of the rules."""
     yield "| Rule | Severity | What it finds |"
     yield "|---|---|---|"
     yield from (f"| `{rule.code}` | {rule.severity.value} | {rule.summary} |" for rule in RULES)
