@@ -1,6 +1,6 @@
 """Prints text that may contain code or file names, which mustn't send commands to a terminal or to a CI log.
 
-`echo` adds colours and line breaks after it has escaped the text. So its callers have nothing to escape.
+`echo` adds colors and line breaks after it has escaped the text. So its callers have nothing to escape.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from splat_ls.base.record import Record
 
 class Styled(Record):
     text: str
-    colour: str | None = None
+    color: str | None = None
     bold: bool | None = None
 
 
@@ -39,5 +39,5 @@ def _rendered(text: Line | Styled) -> str:
     if isinstance(text, str):
         return escaped(text)
     if isinstance(text, Styled):
-        return click.style(escaped(text.text), fg=text.colour, bold=text.bold)
+        return click.style(escaped(text.text), fg=text.color, bold=text.bold)
     return "".join(map(_rendered, text))
