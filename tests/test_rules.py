@@ -63,4 +63,5 @@ def test_a_hook_needs_the_base_class_that_gets_it_called(rule: Rule) -> None:
 
 @each_rule
 def test_only_a_rule_about_splats_links_to_their_page(rule: Rule) -> None:
-    assert rule.url.endswith("/splat") is ("splat" in rule.code)
+    """A rule in the group `splat` may choose another page, as `legacy-index` does."""
+    assert rule.group == "splat" or not rule.url.endswith("/splat")
