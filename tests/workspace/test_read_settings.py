@@ -18,6 +18,7 @@ CODES = ("legacy-splat", "map-splat")
         (None, Settings()),
         ([], Settings()),
         ({"rules": [], "exclude": None}, Settings()),
+        ({"something": {}, "var-files": {}, "standalone": []}, Settings()),
         ({"rules": {}, "diagnostics": [], "inlayHints": {}, "hover": [], "exclude": [], "alongside": []}, Settings()),
         ({"rules": {"map-splat": "off"}, "exclude": ["a/**"]}, Settings({"map-splat": Severity.OFF}, ("a/**",))),
         ({"rules.map-splat": "hint", "diagnostics": {"delay": 5}}, Settings({"map-splat": Severity.HINT}, delay=5)),
@@ -33,7 +34,6 @@ def test_keys_are_nested_or_dotted(given: object, expected: Settings) -> None:
         ({"rules": {"legacy-splt": "off"}}, "Unknown setting `rules.legacy-splt`. Did you mean `rules.legacy-splat`?"),
         ({"exclud": ["a"]}, "Unknown setting `exclud`. Did you mean `exclude`?"),
         ({"var_files": []}, "Unknown setting `var_files`. Did you mean `var-files`?"),
-        ({"something": {}}, "Unknown setting `something`."),
         ({"something": {"else": []}}, "Unknown setting `something.else`."),
         ({"something": {"else": 1}}, "Unknown setting `something.else`."),
         (
