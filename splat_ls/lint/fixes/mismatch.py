@@ -33,10 +33,10 @@ from splat_ls.lint.failures.unexpected_failures import would_parse_strings
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.indexes import for_each_element, index_first
 from splat_ls.lint.fixes.keep_order import list_fixes
-from splat_ls.lint.fixes.missing_key import map_key_fixes
 from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
+from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes
 from splat_ls.lint.fixes.strings import string_fixes
 from splat_ls.lint.heuristics.nesting import (
     holds_list,

@@ -19,8 +19,8 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.indexes import movable_indexes, move_one_index
-from splat_ls.lint.fixes.missing_key import map_key_fixes
 from splat_ls.lint.fixes.replace import replace_node
+from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.terraform.semantic.splats import Splat

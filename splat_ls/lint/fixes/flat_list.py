@@ -1,48 +1,17 @@
-"""The fixes that lists, maps and a block's instances share if a key or a star is missing, as in `x.id`."""
+"""Fixes for `x.nics.ip`, where `nics` is a list too. `x` is a list, a map, or a block with instances."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import has_splat
-from splat_ls.hcl.syntax.unparse import equivalent_steps
-from splat_ls.lint.fixes.fix import Applicability, Fix, alternative, guess, manual, sorted_by_key
+from splat_ls.lint.fixes.fix import Fix, manual, sorted_by_key
 from splat_ls.lint.fixes.keep_order import order_to_keep
 from splat_ls.lint.fixes.one_element import own_element
 from splat_ls.lint.fixes.replace import replace_node
-from splat_ls.lint.heuristics.late_index import Likelihood, late_index
 from splat_ls.lint.heuristics.late_splat import with_inner_stars
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
-
-
-def with_moved_index(skipped: SkippedKey, others: Iterable[Fix | None]) -> Iterator[Fix | None]:
-    """Yields `others`, and the fix that writes `x.id[i]` as `x[i].id` if the index may come too late.
-
-    `others` are the fixes that leave the index where it is, such as `x[count.index].id[i]`.
-    """
-    late = late_index(skipped)
-    if late is None:
-        yield from others
-        return
-    text = skipped.context.source_text
-    index = equivalent_steps(skipped.node, text, late.at, late.at + 1)
-    before = skipped.steps_code(end=late.at)
-    after = equivalent_steps(skipped.node, text, late.at + 1)
-    moved = replace_node(skipped.context, skipped.collection_code + index + before + after)
-    if late.likelihood is Likelihood.PROBABLE:
-        yield moved
-        yield from others
-    elif late.likelihood is Likelihood.AMBIGUOUS:
-        # Put the second reading before the guesses in `others`, because the menu only has room for five fixes.
-        # For example, a block with three known keys gets a guess for each key.
-        fixes = list(filter(None, others))
-        yield from (fix for fix in fixes if fix.applicability is not Applicability.GUESS)
-        yield alternative(moved)
-        yield from (fix for fix in fixes if fix.applicability is Applicability.GUESS)
-    else:
-        yield from others
-        yield guess(moved, "moves the index")
 
 
 def flat_list_fixes(skipped: SkippedKey, list_code: str) -> Iterator[Fix | None]:

@@ -13,12 +13,12 @@ from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, has_splat
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, guess, manual
-from splat_ls.lint.fixes.indexes import with_keys
+from splat_ls.lint.fixes.flat_list import flat_list_fixes
+from splat_ls.lint.fixes.indexes import with_keys, with_moved_index
 from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
-from splat_ls.lint.fixes.skipped_keys import flat_list_fixes, with_moved_index
 from splat_ls.lint.fixes.strings import string_fixes
 from splat_ls.lint.heuristics.idioms import is_in_empty_join
 from splat_ls.lint.heuristics.instance_keys import known_keys
@@ -38,7 +38,7 @@ def map_key_fixes(site: FailureSite, skipped: SkippedKey) -> Iterator[Fix | None
     """Yields the candidates for a map that lacks its key. Only the reader's own element can be automatic."""
     if _only_lacks_key(site, skipped):
         yield from own_element(skipped.context, skipped.collection, skipped.steps_code())
-    yield from map(manual, missing_key_fixes(skipped, block=None))
+    yield from map(manual, skipped_key_fixes(skipped, block=None))
 
 
 def _only_lacks_key(site: FailureSite, skipped: SkippedKey) -> bool:
@@ -55,7 +55,7 @@ def _only_lacks_key(site: FailureSite, skipped: SkippedKey) -> bool:
     return late is None or late.likelihood is not Likelihood.PROBABLE
 
 
-def missing_key_fixes(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:
+def skipped_key_fixes(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:
     """Yields the candidates for `x.id`, best first. They're manual if the code around it gives a second reading."""
     fixes = _with_key(skipped, block)
     if _ends_in_splat(skipped):
