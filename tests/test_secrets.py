@@ -130,7 +130,7 @@ USES = [
     "terraform_data.off[0].id",
     "terraform_data.copy[*].output.a",
     "other_thing.written[*].inner.a",
-    "other_thing.written[*].whole[keys(local.s)[0]]",
+    "other_thing.written[*].whole.a",
 ]
 MAIN = BLOCKS + "".join(f"locals {{\n  use_{number} = {use}\n}}\n" for number, use in enumerate(USES))
 FORMATS = ("full", "concise", "json", "sarif", "github", "gitlab")

@@ -17,7 +17,7 @@ from typing import Final, TypeAlias
 from splat_ls.base.markup import code_span
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.evaluate.evaluate import evaluate, new_state
-from splat_ls.hcl.syntax.nodes import Call, Traversal, mentions, step_name, walk
+from splat_ls.hcl.syntax.nodes import Call, Step, Traversal, mentions, step_name, walk
 from splat_ls.hcl.value.guard import UNGUARDED
 from splat_ls.hcl.value.scope import Scope
 from splat_ls.hcl.value.state import MAX_STEPS
@@ -91,8 +91,8 @@ class Plans(Record, dict=True):
     unknown_variables: frozenset[str] = frozenset()
     """The addresses of the variables whose values are ignored, so that only their types are known."""
     budget: int = _TABLE_BUDGET
-    part: Callable[[Value], Value] | None = None
-    """Picks the part of each value to show, such as one tag of a resource's `tags`."""
+    steps: tuple[Step, ...] = ()
+    """Steps to apply to the node, such as the `.Name` that picks one of a resource's `tags`. They read no names."""
 
     @property
     def _environments(self) -> Mapping[str, Module]:
@@ -197,11 +197,9 @@ class Plans(Record, dict=True):
             if spent > self.budget:
                 break
             plan = module.without_passwords().with_unknown(self.unknown_variables)
-            sample = _sample(_in_module(self.context, plan), budget=self.budget // len(self._environments))
-            if self.part:
-                sample = replace(sample, values={keys: self.part(value) for keys, value in sample.values.items()})
-            samples[name] = sample
-            spent += sample.cost
+            planned = _in_module(self.context, plan)
+            samples[name] = _sample(planned, self.steps, budget=self.budget // len(self._environments))
+            spent += samples[name].cost
         return samples
 
     @cached_property
@@ -266,7 +264,7 @@ def _in_module(context: NodeContext, module: Module) -> NodeContext:
     return context if module is context.module else replace(context, attribute=AttributeContext(module, context.placed))
 
 
-def _sample(planned: NodeContext, budget: int) -> _Sample:
+def _sample(planned: NodeContext, steps: tuple[Step, ...], budget: int) -> _Sample:
     """Evaluates a node in the instances and iterations of one plan, until the budget is spent.
 
     A row's keys name the instance, then the iterations, outermost first.
@@ -296,18 +294,22 @@ def _sample(planned: NodeContext, budget: int) -> _Sample:
 
     values = {}
     for keys, scope in rows:
-        values[keys], steps = _evaluate(planned, scope)
-        cost += steps + values[keys].size
+        values[keys], work = _evaluate(planned, steps, scope)
+        cost += work + values[keys].size
         if cost > budget:
             break
     why_empty = _NOT_KNOWN if may_have_more else Words("no iterations")
     return _Sample(values, row_count=len(rows), may_have_more=may_have_more, cost=cost, why_empty=why_empty)
 
 
-def _evaluate(context: NodeContext, scope: Scope) -> tuple[Value, int]:
-    """Returns a node's value, and the number of steps that this took."""
+def _evaluate(context: NodeContext, steps: tuple[Step, ...], scope: Scope) -> tuple[Value, int]:
+    """Returns the value of a node with `steps` after it, and the cost of evaluating that."""
+    node = context.expression
+    if steps:
+        # Evaluate one traversal, so that a part of a secret is hidden just as in any other traversal.
+        node = Traversal(node.start, node.end, node, steps)
     state = new_state()
-    attempt = state.attempt_value(context.expression, scope, UNGUARDED)
+    attempt = state.attempt_value(node, scope, UNGUARDED)
     value = attempt.value or Value(UNKNOWN_TYPE, error=attempt.error)
     if may_be_missing(context, scope):
         value = unknown_value()

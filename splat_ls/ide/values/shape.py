@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import partial
 
 from splat_ls.base.record import Record, replace
-from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.hcl.syntax.nodes import (
@@ -13,6 +12,7 @@ from splat_ls.hcl.syntax.nodes import (
     Call,
     Conditional,
     For,
+    IndexStep,
     Node,
     Object,
     TemplateFor,
@@ -36,7 +36,7 @@ from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import local_value, through_locals
 from splat_ls.terraform.semantic.optional_collections import optional_collection
-from splat_ls.terraform.semantic.references import exact_address, whole_block
+from splat_ls.terraform.semantic.references import exact_address, is_literal_index, whole_block
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import Splat, plain_splat
 
@@ -177,9 +177,12 @@ def _as_written(plans: Plans) -> Planned | None:
     argument = _splatted_argument(splat) if splat else None
     if splat is None or argument is None or all(value.is_wholly_known for value in plans.values):
         return None
-    inner_steps = splat.site.each_steps[1:]
-    part = partial(apply_steps, steps=inner_steps, scope=splat.context.scope) if inner_steps else None
-    written = Plans(argument, budget=plans.budget, part=part).without_placeholders()
+    inner_steps = tuple(splat.site.each_steps[1:])
+    # Give up on a computed key, because the argument is evaluated in the resource's block, not in the reader's.
+    # For example, the `count.index` of `x[*].ips[count.index]` isn't the index of an instance of `x`.
+    if any(isinstance(step, IndexStep) and not is_literal_index(step) for step in inner_steps):
+        return None
+    written = Plans(argument, budget=plans.budget, steps=inner_steps).without_placeholders()
     # Only let the argument's code decide on the outline of the whole value, because a part of a `for` needn't be a map.
     view = partial(_telling_outline, splat.context if inner_steps else argument)
     # Give up if no value is worth showing. Nulls don't count: with `ipv6_cidr_block = null`, the provider sets a value.

@@ -28,7 +28,7 @@ from splat_ls.lint.heuristics.instance_keys import keys_of_neighbors, likely_key
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.references import canonical, number_of, whole_block
+from splat_ls.terraform.semantic.references import canonical, is_literal_index, number_of, whole_block
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
 
@@ -109,7 +109,7 @@ def _own_index(context: NodeContext, collection: Expression, steps: Sequence[Ste
     """
     # Skip a literal index, because even a collection with only one element may hold lists.
     # For example, `x.ips[0]` means `x[0].ips[0]` if `x` has `count = 1`.
-    computed = [step for step in steps if isinstance(step, IndexStep) and not _is_literal(step)]
+    computed = [step for step in steps if isinstance(step, IndexStep) and not is_literal_index(step)]
     if not computed:
         return None
     keys = _matching_keys(context, collection)
@@ -179,7 +179,3 @@ def _takes_no_such_index(context: NodeContext, attribute: Value, index: Step) ->
     # Ask the evaluator whether an object takes a number, because some objects have numeric keys.
     # For example, `x.disk[0].size` fails, but `x.numbered[0]` works for `{ for i, ip in var.ips : i => ip }`.
     return apply_steps(attribute, (index,), context.scope).error is not None
-
-
-def _is_literal(index: IndexStep) -> bool:
-    return number_of(index) is not None or step_name(index) is not None

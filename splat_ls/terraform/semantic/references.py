@@ -265,6 +265,11 @@ def number_of(step: Step) -> int | None:
     return None
 
 
+def is_literal_index(step: Step) -> bool:
+    """Returns whether a step's index is written out, as in `[0]` or `["eu"]`."""
+    return number_of(step) is not None or step_name(step) is not None
+
+
 def indexed_list(index: NodeContext) -> tuple[Expression, Expression] | None:
     """Given the `index` in `x[index]` or `element(x, index)`, returns `(x, the whole expression)`."""
     match index.outer.parents[-2:]:
