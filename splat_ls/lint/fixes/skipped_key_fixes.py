@@ -124,7 +124,11 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
     is_element = context.is_in_string or context.is_alone_in_brackets
     if not _has_count(block) and not is_element:
         by_key = with_keys(context, skipped.collection_code, each_steps)
-        yield manual(by_key) if late else by_key
+        for_all.insert(0, manual(by_key) if late else by_key)
+    if block is None and _takes_one_element(skipped):
+        # A map is usually read by one key that only the author knows, so all elements are only a guess here.
+        # For example, `merge(local.stages.tags, …)` means the tags of one stage, but would plan with those of all.
+        for_all = [guess(fix, fix.remark or "all elements") for fix in filter(None, for_all)]
     yield from for_all
     yield from flat_list_fixes(skipped, _as_list(skipped, block))
     if _has_count(block):
@@ -195,6 +199,14 @@ def _reads_list(skipped: SkippedKey, end: int | None) -> bool:
     """Returns whether the steps before number `end` are known to give a list for each element, as in `x.ips`."""
     steps = skipped.node.steps[skipped.at : end]
     return apply_steps(skipped.element, steps, skipped.context.scope).is_sequence
+
+
+def _takes_one_element(skipped: SkippedKey) -> bool:
+    """Returns whether the code around a node suggests one element: it's a string, or a function that gets its map."""
+    context = skipped.context
+    if context.is_in_string:
+        return True
+    return context.consuming_function is not None and apply_steps(skipped.element, skipped.steps, context.scope).is_map
 
 
 def _has_count(block: Declaration | None) -> bool:

@@ -60,7 +60,8 @@ def late_index(skipped: SkippedKey) -> LateIndex | None:
     # For example, `x.ips[0][1]` may mean `x[0].ips[1]` as well as `x[1].ips[0]`.
     candidates = [number for number in range(at + 1, len(node.steps)) if _indexes_attribute(node, number)]
     source = context.value(collection)
-    if source.is_map and not source.is_instance_map:
+    is_plain_map = source.is_map and not source.is_instance_map
+    if is_plain_map:
         # Never take a position for a key, because a map's type allows any key, and validation can't object.
         # For example, `var.sites.name[0]` doesn't mean `var.sites[0].name`.
         candidates = [number for number in candidates if not _is_position(context, node.steps[number])]
@@ -81,6 +82,14 @@ def late_index(skipped: SkippedKey) -> LateIndex | None:
         if _key_code(context, own) in _matching_keys(context, collection) and not _is_switch(context, collection):
             return LateIndex(number, Likelihood.PROBABLE)
         return LateIndex(number, Likelihood.AMBIGUOUS)
+
+    if is_plain_map and not _is_iterated(context, collection):
+        # Move any key that a map may have, because code outside a loop over the map usually picks one element.
+        # For example, `local.stages.tags[var.stage]` means `local.stages[var.stage].tags`.
+        for number in candidates:
+            index = node.steps[number]
+            if not is_literal_index(index) or step_name(index) in (source.names or ()):
+                return LateIndex(number, Likelihood.PROBABLE)
 
     # Any other index is only in doubt at the end, because an index before an attribute usually picks a nested block.
     # For example, the `[0]` of `x.address[0]` may be late, but the `[0]` of `x.identity[0].id` is hardly ever late.
@@ -144,6 +153,11 @@ def _with_synonyms(context: NodeContext, keys: Iterable[str]) -> set[str]:
 
 def _key_code(context: NodeContext, index: IndexStep) -> str:
     return context.one_line_of(unwrap(index.key))
+
+
+def _is_iterated(context: NodeContext, collection: Expression) -> bool:
+    wanted = canonical(context.module, collection)
+    return any(canonical(context.module, iteration.source.node) == wanted for iteration in iterations(context))
 
 
 def _is_switch(context: NodeContext, collection: Expression) -> bool:

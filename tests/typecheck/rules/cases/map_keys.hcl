@@ -140,3 +140,44 @@ variable "vm" {
 }
 output "a" { value = var.vm.size[*] }
 #>                   ^^^^^^^^^^^^^^ error unknown-attribute: `var.vm` has no `size`
+
+### Outside a loop over the map, a key after a list or map is moved too
+locals { stages = { dev = { zones = ["a"], tags = { Team = "a" } }, prod = { zones = ["b"], tags = { Team = "b" } } } }
+output "a" { value = local.stages.zones[terraform.workspace] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `zones`
+#> manual: Use `local.stages[terraform.workspace].zones`
+#> manual: Use `{ for k, o in local.stages : k => o.zones[terraform.workspace] }` (keeps the keys)
+#> manual: Use `values(local.stages)[*].zones[terraform.workspace]`
+output "b" { value = local.stages.zones["prod"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `zones`
+#> manual: Use `local.stages["prod"].zones`
+output "c" { value = local.stages.tags[var.name] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `tags`
+#> manual: Use `local.stages[var.name].tags`
+#> manual: Use `{ for k, o in local.stages : k => o.tags[var.name] }` (keeps the keys)
+#> manual: Use `values(local.stages)[*].tags[var.name]`
+
+### A key that the map lacks stays, and so does another key in a loop over the map
+locals { stages = { dev = { tags = { Team = "a" } }, prod = { tags = { Team = "b" } } } }
+output "a" { value = local.stages.tags["Team"] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `tags`
+#> manual: Use `{ for k, o in local.stages : k => o.tags["Team"] }` (keeps the keys)
+#> manual: Use `values(local.stages)[*].tags["Team"]`
+output "b" { value = [for stage in local.stages : local.stages.tags[var.name]] }
+#>                                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `tags`
+#> unsafe: Use `stage.tags[var.name]`
+#> manual: Use `{ for k, o in local.stages : k => o.tags[var.name] }` (keeps the keys)
+#> manual: Use `values(local.stages)[*].tags[var.name]`
+
+### Where one element of a map fits, all elements are only a guess
+locals { stages = { dev = { name = "a", tags = { Team = "a" } }, prod = { name = "b", tags = { Team = "b" } } } }
+output "a" { value = merge(local.stages.tags, { Name = "web" }) }
+#>                         ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `tags`
+#> guess: Use `{ for k, o in local.stages : k => o.tags }` (keeps the keys)
+output "b" { value = lookup(local.stages.tags, "Team", "none") }
+#>                          ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `tags`
+#> guess: Use `{ for k, o in local.stages : k => o.tags }` (keeps the keys)
+output "c" { value = "net-${local.stages.name}" }
+#>                          ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `name`
+#> guess: Use `join(", ", values(local.stages)[*].name)` (all elements)
+#> guess: Use `jsonencode(values(local.stages)[*].name)` (as JSON)
