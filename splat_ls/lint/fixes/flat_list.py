@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import has_splat
+from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.fixes.fix import Fix, manual, sorted_by_key
 from splat_ls.lint.fixes.keep_order import order_to_keep
 from splat_ls.lint.fixes.one_element import own_element
@@ -41,4 +42,6 @@ def _iterates_over_inner_lists(skipped: SkippedKey) -> bool:
     is_iterated = context.consuming_loop is not None or context.is_dynamic_for_each
     if not is_iterated or has_splat(skipped.node):
         return False
-    return apply_steps(skipped.element, skipped.steps, context.scope).is_sequence
+    inner = apply_steps(skipped.element, skipped.steps, context.scope)
+    # Skip an optional list, because `flatten` keeps its null as an element, and the loop would fail there instead.
+    return inner.is_sequence and inner.null is not Nullness.DEFAULT

@@ -93,3 +93,11 @@ output "a" { value = var.hosts.nics.mac }
 variable "vms" { type = list(object({ nics = list(object({ ips = list(string) })) })) }
 output "a" { value = var.vms.nics.ips[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^ error missing-splat: `var.vms` is a list, so it has no `nics`
+
+### There's no flat list if the inner list is optional
+variable "vms" { type = list(object({ nics = optional(list(object({ ip = string }))) })) }
+output "a" { value = [for nic in var.vms.nics : nic.ip] }
+#>                               ^^^^^^^^^^^^ error missing-splat: `var.vms` is a list, so it has no `nics`
+#> guess: Use `var.vms[0].nics` (only the first)
+output "b" { value = var.vms.nics.ip }
+#>                   ^^^^^^^^^^^^^^^ error missing-splat: `var.vms` is a list, so it has no `nics`
