@@ -132,3 +132,8 @@ def test_a_fix_keeps_a_call_to_one_that_the_author_has_written(splat_ls):
     splat_ls.write({"versions.tf": requiring("~> 0.14.0"), "main.tf": SWITCH % "one(aws_eip.nat[*]).*.id"})
     splat_ls("fix")
     assert splat_ls.read("main.tf") == SWITCH % "one(aws_eip.nat[*])[*].id"
+
+
+def test_an_optional_instance_stays_one_value_without_one(splat_ls):
+    splat_ls.write({"versions.tf": requiring("~> 0.14.0"), "main.tf": SWITCH % "aws_eip.nat.id"})
+    assert "use `try(aws_eip.nat[0].id, null)`" in splat_ls("check --format concise").out

@@ -26,6 +26,7 @@ from splat_ls.lint.heuristics.late_index import Likelihood, late_index
 from splat_ls.lint.heuristics.late_splat import LateSplat, late_splat
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.index.declaration import Declaration, Repetition
+from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
@@ -187,6 +188,9 @@ def _optional_instance(skipped: SkippedKey) -> Iterator[Fix | None]:
             yield as_unsafe(replace_node(context, first))
         yield as_unsafe(without_brackets(context, every))
         yield as_unsafe(replace_node(context, f"one({every})"))
+        if lacks_one_function(context.module):
+            # Offer the older idiom for `one`, because the next fix would turn the value into a list.
+            yield replace_node(context, f"try({first}, null)")
     if template_uses(context):
         yield guess(replace_node(context, every), "if the template takes a list")
 
