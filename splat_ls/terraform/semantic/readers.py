@@ -21,7 +21,7 @@ from splat_ls.hcl.syntax.nodes import (
     Variable,
     step_name,
 )
-from splat_ls.terraform.index.declaration import Repetition, owner_address
+from splat_ls.terraform.index.declaration import Repetition, called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.expected_type import expectation
 from splat_ls.terraform.module.module import Module
@@ -130,7 +130,7 @@ def feeds_for_each(attribute: AttributeContext) -> bool:
     """Returns whether an attribute is a top-level block's `for_each`, or is read by one.
 
     OpenTofu's `enabled` counts too, because it also refuses a sensitive value. `count` accepts one.
-    The value is followed through locals, and into the modules that it's passed to.
+    The value is followed through locals, into the modules that it's passed to, and out of any of their outputs.
     """
     waiting = [attribute]
     seen = set()
@@ -141,10 +141,10 @@ def feeds_for_each(attribute: AttributeContext) -> bool:
         if repetition_of(current.placed) in (Repetition.FOR_EACH, Repetition.ENABLED):
             return True
         if current.placed.blocks[0].type == "locals":
-            uses = readers(current.module, f"local.{current.placed.attribute.name}")
-        else:
-            uses = readers_in_child(current)
-        waiting += [use.attribute for use in uses]
+            waiting += [use.attribute for use in readers(current.module, f"local.{current.placed.attribute.name}")]
+        elif call := called_name(current.placed):
+            waiting += [use.attribute for use in readers_in_child(current)]
+            waiting += [use.attribute for use in readers(current.module, f"module.{call}")]
     return False
 
 

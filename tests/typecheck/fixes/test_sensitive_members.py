@@ -17,6 +17,7 @@ LIST = (f"list({USER})", f"[{ANN}]")
 TOKEN_LIST = ("list(string)", '[sensitive("t")]')
 NAMES = ("list(string)", '["ann"]')
 CHILD = 'variable "keys" {}\nresource "terraform_data" "a" { for_each = toset(var.keys) }\n'
+ECHO = 'variable "keys" {}\noutput "keys" { value = toset(var.keys) }\n'
 
 
 def repeated(repetition):
@@ -44,6 +45,13 @@ CASES = [
         False,
     ),
     (TOKEN_LIST, repeated("for_each = { for i, token in var.users : i => token }"), "coalesce(var.users, [])", False),
+    (TOKEN_LIST, repeated("for_each = length(var.users) > 0 ? { a = 1 } : {}"), "coalesce(var.users, [])", False),
+    (
+        MAP,
+        'module "echo" {\n  source = "./echo"\n  keys = keys(var.users)\n}\n' + repeated("for_each = module.echo.keys"),
+        "merge(var.users, {})",
+        True,
+    ),
     # These are near misses, where `coalesce` does no harm.
     (NAMES, repeated("for_each = toset(var.users)"), "coalesce(var.users, [])", True),
     (MAP, repeated("count = length(var.users)"), "coalesce(var.users, {})", True),
@@ -54,7 +62,7 @@ CASES = [
 
 def module_with(type_, code):
     variable = f'variable "users" {{\n  type    = {type_}\n  default = null\n}}\n'
-    return {"main.tf": variable + code, "child/main.tf": CHILD}
+    return {"main.tf": variable + code, "child/main.tf": CHILD, "echo/main.tf": ECHO}
 
 
 @pytest.mark.parametrize(("variable", "code", "replacement", "is_automatic"), CASES)
