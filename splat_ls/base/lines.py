@@ -52,7 +52,7 @@ class Lines(Record):
         first_removed = self.at(edit.span.start) + 1
         first_kept = self.at(edit.span.end) + 1
         added = [edit.span.start + found.end() for found in _NEWLINE.finditer(edit.text)]
-        shift = len(edit.text) - (edit.span.end - edit.span.start)
+        shift = edit.growth
         if first_removed == first_kept == self.first_shifted and not added:
             # The edit stays within the line of the previous edit, so only `shift` changes.
             return Lines(self.starts, self.first_shifted, self.shift + shift)

@@ -40,6 +40,11 @@ class TextEdit(Record, order=True):
     def shifted(self, by: int) -> TextEdit:
         return TextEdit(self.span.shifted(by), self.text)
 
+    @property
+    def growth(self) -> int:
+        """How much longer the edit makes a text. Negative if the text gets shorter."""
+        return len(self.text) - (self.span.end - self.span.start)
+
 
 def apply_edits(text: str, edits: Iterable[TextEdit]) -> str:
     """Returns `text` with all edits applied. Their spans refer to the original text, and must not overlap."""

@@ -76,7 +76,7 @@ def _print_stdin(linter: Linter) -> None:
 
 
 def _print_patch(changes: Mapping[str, Change]) -> None:
-    folder, patch = patches({path: (change.old, change.new) for path, change in changes.items()})
+    folder, patch = patches({path: (change.old, change.edits) for path, change in changes.items()})
     # Replace control characters, but only on a terminal. A program such as `git apply` needs the exact text.
     if sys.stdout.isatty():
         patch = "".join(char if char.isprintable() or char in "\n\t" else "\ufffd" for char in patch)
