@@ -8,9 +8,9 @@ lists the dependencies that the caches must invalidate (see `queries.py`).
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Final
+from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record, replace
 from splat_ls.base.span import Offset, Span
@@ -44,6 +44,9 @@ UNREADABLE_FILES: Final = "(unreadable files)"
 ADDRESSES: Final = "(addresses)"
 """The dependency that's invalidated when an address is added or removed."""
 
+Mention: TypeAlias = tuple[str, Offset, PlacedAttribute]
+"""An attribute that has a name in its text, as `(path, section start, attribute)`."""
+
 
 def mention(name: str) -> str:
     """Returns the dependency that's invalidated when a section containing `name` is added, edited or removed."""
@@ -74,9 +77,10 @@ class ModuleIndex:
                 self._files[path] = older._files[path].edited(tree)
             else:
                 self._files[path] = _FileIndex(path, tree)
-        # Lookups are cached, because every attribute of a block repeats the same lookup, which visits every file.
+        # Lookups are cached, because every attribute of a block repeats the same lookup.
         self._written: dict[str, list[Declaration]] = {}
         self._merged: dict[str, Declaration | None] = {}
+        self._mentions: dict[str, Sequence[Mention]] = {}
 
     def edited(self, trees: Mapping[str, Tree]) -> ModuleIndex:
         if list(trees.items()) == list(self.trees.items()):
@@ -124,8 +128,14 @@ class ModuleIndex:
 
         return evaluate(node, Scope(look_up))
 
-    def mentioning(self, name: str) -> Iterator[tuple[str, Offset, PlacedAttribute]]:
-        """Yields `(path, section start, attribute)` for each attribute whose value has `name` in its text."""
+    def mentioning(self, name: str) -> Sequence[Mention]:
+        """Returns each attribute whose value has `name` in its text."""
+        # Cache the search, because it reads all files, and each fix repeats it for every local that its value reaches.
+        if name not in self._mentions:
+            self._mentions[name] = tuple(self._search(name))
+        return self._mentions[name]
+
+    def _search(self, name: str) -> Iterator[Mention]:
         word = re.compile(f"{re.escape(name)}(?!{PART})")
         for path, tree in self.trees.items():
             if not is_linted(path):
@@ -172,9 +182,24 @@ class ModuleIndex:
     def written(self, address: str) -> list[Declaration]:
         """Returns all declarations of an address, in the order the engine reads them."""
         if address not in self._written:
-            files = [file for file in self._files.values() if address in file.by_address or file.sets_any_variable]
+            files = self._declaring.get(address, self._unreadable_tfvars)
             self._written[address] = [declaration for file in files for declaration in file.declarations(address)]
         return self._written[address]
+
+    @cached_property
+    def _declaring(self) -> Mapping[str, list[_FileIndex]]:
+        """The files that may declare each of the `addresses`, in the order the engine reads them."""
+        declaring: dict[str, list[_FileIndex]] = {address: [] for address in self.addresses}
+        for file in self._files.values():
+            addresses = self.addresses if file.sets_any_variable else file.by_address
+            for address in addresses:
+                declaring[address].append(file)
+        return declaring
+
+    @cached_property
+    def _unreadable_tfvars(self) -> list[_FileIndex]:
+        """The files that may set a variable that no readable file sets."""
+        return [file for file in self._files.values() if file.sets_any_variable]
 
     @cached_property
     def redeclarations(self) -> Mapping[Block, list[Declaration]]:

@@ -196,7 +196,7 @@ class Module:
         """Like `mentioning`, but overrides aren't applied. So the running query depends on no declaration."""
         name = address.rpartition(".")[2]
         self.record(mention(name))
-        return self.database.sources.index.mentioning(name)
+        return iter(self.database.sources.index.mentioning(name))
 
     def is_in_tfvars(self, variable: str) -> bool:
         """Returns whether any tfvars file sets `variable`, in any environment.
