@@ -112,4 +112,5 @@ class Caches(Record, eq=False, weakref=True):
         # depend on `stale`. It then tries the variant's `own`, skipping the results that depend on `DEFAULTS`.
         for_any_caller = own.overlay(stale={DEFAULTS})
         in_plan = self.in_plan.overlay(stale, fallback=for_any_caller, shares=shares)
-        return Caches(own, in_plan, calls=self.calls)
+        # Reuse `inputs` too. Otherwise, each trial of a fix would search all the locals behind the fixed attribute.
+        return Caches(own, in_plan, inputs=self.inputs.overlay(stale), calls=self.calls)
