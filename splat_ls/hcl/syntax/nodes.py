@@ -261,6 +261,18 @@ def walk(node: Node) -> Iterator[Node]:
         waiting += reversed(children(node))
 
 
+def walk_with_parents(root: Node) -> list[tuple[Node, tuple[Node, ...]]]:
+    """Returns `(node, parents)` for each node of `walk`. The outermost parent comes first."""
+    found = []
+    waiting: list[tuple[Node, tuple[Node, ...]]] = [(root, ())]
+    while waiting:
+        node, parents = waiting.pop()
+        found.append((node, parents))
+        around = (*parents, node)
+        waiting += [(child, around) for child in reversed(children(node))]
+    return found
+
+
 def unwrap(node: Expression) -> Expression:
     """Strips the wrappers that don't change a value: both `(x)` and `"${x}"` become `x`."""
     while True:

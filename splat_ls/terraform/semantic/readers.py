@@ -77,9 +77,8 @@ def _bound_uses(attribute: AttributeContext, name: str, source: NodeContext) -> 
 def _references(attribute: AttributeContext, address: str) -> Iterator[NodeContext]:
     if attribute.takes_addresses:
         return
-    for node, context in attribute.nodes(Traversal):
-        if leading_address(node) == address:
-            yield context
+    for node, parents in attribute.placed.attribute.traversals.get(address, ()):
+        yield NodeContext(attribute, node, parents)
 
 
 def dependents(
