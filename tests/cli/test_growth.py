@@ -1,0 +1,78 @@
+"""The work of `check` and `fix` grows with the input, and not with its square. Each test counts function calls."""
+
+import cProfile
+import pstats
+
+from splat_ls.base.span import Span, TextEdit
+from splat_ls.cli.patch import patch
+from splat_ls.lint.fixes.fix import Fix, compatible
+from splat_ls.terraform.index.module_index import _FileIndex
+from tests.support.modules import module_of
+
+
+def calls_in(function, name=None):
+    """Returns the number of calls that `function` makes. With `name`, only calls to functions of that name count."""
+    with cProfile.Profile() as profile:
+        function()
+    stats = pstats.Stats(profile).stats
+    return sum(calls for (_, _, called), (_, calls, *_) in stats.items() if name in (None, called))
+
+
+def test_choosing_compatible_fixes():
+    def calls_for(count):
+        fixes = [Fix("a", "b", edits=(TextEdit(Span(3 * n, 3 * n + 1), "b"),)) for n in range(count)]
+        assert len(compatible(fixes)) == count
+        return calls_in(lambda: compatible(fixes))
+
+    assert calls_for(400) < 4.5 * calls_for(100)
+
+
+def test_building_a_patch():
+    block = "a {\n  b = 1\n  c = 2\n}\n"
+
+    def calls_for(count):
+        starts = [n * len(block) + block.index("1") for n in range(count)]
+        edits = [TextEdit(Span(start, start + 1), "3") for start in starts]
+        return calls_in(lambda: patch("main.tf", block * count, edits))
+
+    assert calls_for(40) < 4.5 * calls_for(10)
+
+
+def test_each_file_is_searched_for_read_errors_once(splat_ls):
+    splat_ls.write({f"{n}.tf": f"locals {{ a{n} = 1 }}\n" for n in range(20)})
+    assert calls_in(lambda: splat_ls("check -j1"), name="read_error") == 20
+
+
+def test_looking_up_an_address_only_visits_its_files(monkeypatch):
+    # Reading a cached property isn't a call, so make it one.
+    monkeypatch.setattr(_FileIndex, "by_address", property(_FileIndex.by_address.func))
+
+    def calls_for(count):
+        module = module_of({f"{n}.tf": f"locals {{ a{n} = 1 }}\n" for n in range(count)})
+        return calls_in(lambda: [module.written(f"local.a{n}") for n in range(count)], name="by_address")
+
+    assert calls_for(40) < 4.5 * calls_for(10)
+
+
+def check_chain(splat_ls, name):
+    """Checks that the calls to `name` are linear in the length of a chain of locals, which each have a finding."""
+
+    def calls_for(count):
+        maps = [f'resource "terraform_data" "r{n}" {{ for_each = toset(["a"]) }}\n' for n in range(count)]
+        chain = [f"  ids{n + 1} = concat(local.ids{n}, terraform_data.r{n}[*].id)\n" for n in range(count)]
+        splat_ls.write({"main.tf": "".join([*maps, "locals {\n  ids0 = []\n", *chain, "}\n"])})
+        return calls_in(lambda: splat_ls("check -j1"), name=name)
+
+    assert calls_for(40) < 4.5 * calls_for(10)
+
+
+def test_trials_reuse_the_variables_of_earlier_locals(splat_ls):
+    check_chain(splat_ls, "_search_attribute")
+
+
+def test_the_readers_of_a_local_are_searched_once(splat_ls):
+    check_chain(splat_ls, "section_at")
+
+
+def test_the_nodes_of_a_reader_are_walked_once(splat_ls):
+    check_chain(splat_ls, "walk_with_parents")
