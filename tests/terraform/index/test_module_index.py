@@ -88,3 +88,9 @@ def test_linted_files_are_those_in_hcl() -> None:
 
 def test_both_engines_may_read_a_test_file_that_has_a_twin():
     assert tool_of("a.tftest.hcl", ["a.tftest.hcl", "a.tofutest.hcl"]) is Tool.EITHER
+
+
+@pytest.mark.parametrize(("first", "second", "is_known"), [("x = 1", "}", False), ("}", "x = 1", True)])
+def test_an_unreadable_tfvars_file_may_override_earlier_files(first, second, is_known):
+    module = module_of({"main.tf": 'variable "x" {}', "a.auto.tfvars": first, "b.auto.tfvars": second})
+    assert (value_at(module.in_plan, "var.x").data == 1) is is_known

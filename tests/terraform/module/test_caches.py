@@ -4,6 +4,7 @@ import pytest
 
 from splat_ls.base.span import difference
 from splat_ls.hcl.syntax.items import Attribute
+from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.values import inference_of, value_at
 from tests.support.modules import module_of
 
@@ -65,3 +66,13 @@ def test_trial_is_only_evaluated_again_if_a_default_matters(code, is_shared):
     reader = module.declaration("output.sizes").placed("value")
     trial = module.with_edit(sizes, Attribute(f"sizes = {code}", "sizes", 8))
     assert (inference_of(trial, reader) is inference_of(trial.in_plan, reader)) is is_shared
+
+
+def test_trial_reads_the_variables_of_its_edit():
+    module = module_of(TEXT)
+    output = module.declaration("output.sizes").placed("value")
+    assert variables_read(module, output) == set()
+    sizes = module.declaration("local.sizes").placed("value")
+    trial = module.with_edit(sizes, Attribute("sizes = [var.size]", "sizes", 8))
+    assert variables_read(trial, output) == {"var.size"}
+    assert variables_read(module, output) == set()
