@@ -11,11 +11,11 @@ The patch is built from the edits, in three steps:
 from __future__ import annotations
 
 import os
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
 from io import StringIO
 from itertools import accumulate
-from operator import attrgetter
 from typing import Final
 
 import click
@@ -62,14 +62,6 @@ class _Region(Record, frozen=False):
     edits: list[TextEdit]
 
 
-class _Match(Record):
-    """The numbers of an old and a new line that are equal, and the previous such pair."""
-
-    old_line: int
-    new_line: int
-    previous: _Match | None
-
-
 def _marked_lines(text: str, edits: Sequence[TextEdit]) -> list[str]:
     """Returns all old and new lines of a file. Each starts with `-`, `+`, or a space if the line is unchanged."""
     lines = _lines(text)
@@ -102,42 +94,13 @@ def _regions(line_starts: Sequence[Offset], edits: Sequence[TextEdit]) -> list[_
 
 def _compared(old: Sequence[str], new: Sequence[str]) -> Iterator[str]:
     """Yields the marked lines of a region."""
-    old_done = 0
-    new_done = 0
-    for match in _common_lines(old, new):
-        yield from (f"-{line}" for line in old[old_done : match.old_line])
-        yield from (f"+{line}" for line in new[new_done : match.new_line])
-        yield f" {old[match.old_line]}"
-        old_done = match.old_line + 1
-        new_done = match.new_line + 1
-    yield from (f"-{line}" for line in old[old_done:])
-    yield from (f"+{line}" for line in new[new_done:])
-
-
-def _common_lines(old: Sequence[str], new: Sequence[str]) -> list[_Match]:
-    """Returns a longest common subsequence, by the algorithm of Hunt and Szymanski. It only compares equal lines."""
-    new_lines: dict[str, list[int]] = {}
-    for new_line, text in enumerate(new):
-        new_lines.setdefault(text, []).append(new_line)
-
-    # `ends[n]` is the last match of a common subsequence with `n + 1` lines: the one that ends earliest in `new`.
-    ends: list[_Match] = []
-    for old_line, text in enumerate(old):
-        # Go backwards, so that a subsequence never has two matches of the same old line.
-        for new_line in reversed(new_lines.get(text, [])):
-            length = bisect_left(ends, new_line, key=attrgetter("new_line"))
-            match = _Match(old_line, new_line, previous=ends[length - 1] if length else None)
-            if length == len(ends):
-                ends.append(match)
-            elif new_line < ends[length].new_line:
-                ends[length] = match
-
-    matches = []
-    last = ends[-1] if ends else None
-    while last:
-        matches.append(last)
-        last = last.previous
-    return matches[::-1]
+    # Turn off `autojunk`, because it would show a frequent line, such as a closing brace, as changed.
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(a=old, b=new, autojunk=False).get_opcodes():
+        if tag == "equal":
+            yield from (f" {line}" for line in old[old_start:old_end])
+        else:
+            yield from (f"-{line}" for line in old[old_start:old_end])
+            yield from (f"+{line}" for line in new[new_start:new_end])
 
 
 def _hunks(marked: Sequence[str]) -> Iterator[str]:

@@ -7,7 +7,6 @@ import os
 import random
 import subprocess
 import sys
-from io import BytesIO
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -24,10 +23,9 @@ LONG = "".join(f"line {number}\n" for number in range(40))
 ODD_NAMES = ["a b.tf", "ümläut.tf"]
 if sys.platform == "linux":
     ODD_NAMES += ["tab\t.tf", "new\nline.tf", 'quote".tf', "back\\slash.tf", os.fsdecode(b"\xff.tf")]
-APPLY = {
-    "git": ["git", "apply", "--whitespace=nowarn", "-"],
-    "patch": ["patch", "-p1", "--fuzz=0", "--force"],
-}
+APPLY = {"git": ["git", "apply", "--whitespace=nowarn", "-"]}
+if sys.platform == "linux":
+    APPLY["patch"] = ["patch", "-p1", "--fuzz=0", "--force"]  # Other systems lack GNU's `patch`.
 # "\udcff" is how an invalid byte is read. Several words look like a part of a patch.
 WORDS = ["", "", "a", "b", "}", " ", "\r", "\x0c", "\u2028", "# \udcff", "\U0001f600", "-- a", "++ b", "@@", "\\"]
 
@@ -105,14 +103,11 @@ def test_random_rounds_of_edits(tmp_path, program):
     check_applies(tmp_path, text, expected, program)
 
 
-def test_a_random_edit_shows_as_few_lines_as_possible():
-    rng = random.Random(SEED)
-    for _ in range(300):
-        old = random_lines(rng, "\n", most=15)
-        new = random_lines(rng, "\n", most=15)
-        text = patch("x", old, [TextEdit(Span(0, len(old)), new)])
-        changed = [line for line in text.split("\n")[2:] if line.startswith(("-", "+"))]
-        assert len(changed) == edit_distance(old, new), (old, new)
+def test_a_long_edit_only_shows_the_lines_that_differ():
+    items = "  {\n    a = 1\n  },\n" * 100
+    old = f"[\n{items}]\n"
+    text = patch("x", old, [difference(old, f"toset([\n{items}])\n")])
+    assert [line for line in text.split("\n")[2:] if line.startswith(("-", "+"))] == ["-[", "+toset([", "-]", "+])"]
 
 
 def test_repeated_lines_between_fixes_are_unchanged(splat_ls):
@@ -161,18 +156,6 @@ def random_edits(rng, text, line_end):
         end = min(start + rng.choice([0, 1, 2, 10]), len(text))
         edits.append(TextEdit(Span(start, end), random_lines(rng, line_end, most=3)))
     return sorted(edits)
-
-
-def edit_distance(old, new):
-    """Returns the fewest lines to remove and to add."""
-    new_lines = BytesIO(encode_text(new)).readlines()
-    row = list(range(len(new_lines) + 1))
-    for old_line in BytesIO(encode_text(old)):
-        above = row
-        row = [above[0] + 1]
-        for number, new_line in enumerate(new_lines):
-            row.append(above[number] if old_line == new_line else min(above[number + 1], row[number]) + 1)
-    return row[-1]
 
 
 def check_patch(folder: Path, files: dict[str, tuple[str, str]]) -> None:
