@@ -146,7 +146,7 @@ resource "terraform_data" "this" {
   input    = each["key"]
 }
 
-### `coalesce` keeps the keys
+### `merge` keeps the keys
 variable "labels" {
   type    = map(string)
   default = null
@@ -154,7 +154,7 @@ variable "labels" {
 resource "terraform_data" "this" {
   for_each = var.labels
 #>           ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
-#> unsafe: Use `coalesce(var.labels, {})`
+#> unsafe: Use `merge(var.labels, {})`
   input    = each.key
 }
 

@@ -196,7 +196,7 @@ resource "terraform_data" "a" { count = length(var.null_object) }
 
 resource "terraform_data" "a" { for_each = var.null_object }
 #>                                         ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
-#> unsafe: Use `coalesce(var.null_object, {})`
+#> unsafe: Use `merge(var.null_object, {})`
 
 variable "pool" {
   type    = object({ max = optional(number), ssl = optional(bool), tags = optional(list(string)) })
