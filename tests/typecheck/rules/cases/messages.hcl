@@ -5,7 +5,6 @@ locals { a = [for port in var.ports : terraform_data.none[port].id] }
 
 locals { a = [null][*].id }
 #>           ^^^^^^^^^^^^ error type-mismatch: An element is null
-#> manual: Use `[for o in [null] : o.id if o != null]` (skips some elements)
 
 locals { a = ["a"][*].id }
 #>           ^^^^^^^^^^^ error unknown-attribute: Each element is a string, so it has no `id`

@@ -52,3 +52,7 @@ output "a" { value = local.vm[*].dns.zone }
 ### A splat that ends at the optional object works
 locals { vms = [{ dns = null }, { dns = { zone = "a" } }] }
 output "a" { value = local.vms[*].dns }
+
+### There's no filter if it would always leave nothing
+output "a" { value = terraform_data.three[*].input.name }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `input` is null
