@@ -208,6 +208,7 @@ def test_gitlab_names_the_target_of_a_link_but_fingerprints_the_link(linked):
     linked.write({"dev/x.tf": linked.read("shared/x.txt")})
     (unlinked,) = json.loads(linked("check --format gitlab dev").out)
     assert issue["fingerprint"] == unlinked["fingerprint"]
+    assert issue["description"] == f"dev/x.tf: {unlinked['description']}"
 
 
 def test_sarif_has_no_equal_related_locations(splat_ls):

@@ -12,6 +12,7 @@ from typing import Final
 
 from splat_ls.cli.report import Report, fingerprints, path_in_repository, repository
 from splat_ls.lint.settings import Severity
+from splat_ls.workspace.patterns import relative_path
 
 _SEVERITIES: Final = {Severity.ERROR: "critical", Severity.WARNING: "major"}
 
@@ -20,7 +21,7 @@ def gitlab(reports: Sequence[Report]) -> Iterator[str]:
     folder = repository()
     issues = [
         {
-            "description": report.message,
+            "description": _description(report, folder),
             "check_name": report.finding.code,
             "fingerprint": sha256(repr(fingerprint).encode()).hexdigest(),
             "severity": _SEVERITIES.get(report.finding.severity, "minor"),
@@ -29,3 +30,11 @@ def gitlab(reports: Sequence[Report]) -> Iterator[str]:
         for report, fingerprint in zip(reports, fingerprints(reports, folder), strict=True)
     ]
     yield from json.dumps(issues, indent=2).split("\n")
+
+
+def _description(report: Report, folder: str) -> str:
+    """Returns a finding's message. For a link, it starts with the link's path, because modules can share the target."""
+    path = relative_path(report.path, folder)
+    if path == path_in_repository(report.path, folder):
+        return report.message
+    return f"{path}: {report.message}"
