@@ -64,7 +64,7 @@ def test_nested_calls_share_the_instances(splat_ls, outer, empty, status):
 
 
 def test_large_calls_on_many_levels(splat_ls):
-    """Evaluating each level both as a whole and by instance would take a million evaluations."""
+    """Evaluating each level both as a whole and by instance would take a million evaluations, and hang."""
 
     def nested(argument):
         return f'module "m" {{\n  source = "./m"\n  count = 2\n  l = {argument}\n}}\n'
