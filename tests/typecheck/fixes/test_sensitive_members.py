@@ -35,7 +35,7 @@ CASES = [
         "merge(var.users, {})",
         True,
     ),
-    (MAP, 'module "child" {\n  source = "./child"\n  keys = keys(var.users)\n}\n', "merge(var.users, {})", True),
+    (MAP, 'module "child" {\n  source = "./child"\n  keys = toset(keys(var.users))\n}\n', "merge(var.users, {})", True),
     (LIST, repeated("for_each = { for user in var.users : user.name => user }"), "coalesce(var.users, [])", False),
     (LIST, repeated("for_each = toset(var.users[*].name)"), "coalesce(var.users, [])[*].name", False),
     (
@@ -48,10 +48,14 @@ CASES = [
     (TOKEN_LIST, repeated("for_each = length(var.users) > 0 ? { a = 1 } : {}"), "coalesce(var.users, [])", False),
     (
         MAP,
-        'module "echo" {\n  source = "./echo"\n  keys = keys(var.users)\n}\n' + repeated("for_each = module.echo.keys"),
+        'module "echo" {\n  source = "./echo"\n  keys = toset(keys(var.users))\n}\n'
+        + repeated("for_each = module.echo.keys"),
         "merge(var.users, {})",
         True,
     ),
+    # `merge` gives an object, for which `lookup` and `values` have other results than for a map.
+    (TOKEN_MAP, repeated('for_each = toset([lookup(var.users, "port", 443)])'), "coalesce(var.users, {})", False),
+    (TOKEN_MAP, repeated("for_each = { all = values(var.users) }"), "merge(var.users, {})", False),
     # These are near misses, where `coalesce` does no harm.
     (NAMES, repeated("for_each = toset(var.users)"), "coalesce(var.users, [])", True),
     (MAP, repeated("count = length(var.users)"), "coalesce(var.users, {})", True),
