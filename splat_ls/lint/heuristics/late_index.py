@@ -96,7 +96,9 @@ def late_index(skipped: SkippedKey) -> LateIndex | None:
     last = len(node.steps) - 1
     if last not in candidates or value_before(last).type.kinds:
         return None
-    if _is_probably_single(node, last):
+    # Don't prefer a number other than 0 for a switch, because validation can't tell that `x[1]` never exists.
+    lacks_instance = number_of(node.steps[last]) not in (0, None) and _is_switch(context, collection)
+    if _is_probably_single(node, last) and not lacks_instance:
         return LateIndex(last, Likelihood.PROBABLE)
     return LateIndex(last, Likelihood.POSSIBLE)
 

@@ -479,3 +479,12 @@ resource "terraform_data" "a" {
 #> guess: Use `other_thing.two[0].ips[0]` (only the first)
 #> guess: Use `other_thing.two[0].ips` (moves the index)
 }
+
+### A number that a switch doesn't have stays
+resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
+output "a" { value = var.on ? other_thing.maybe.zone[1] : null }
+#>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
+#> unsafe: Use `other_thing.maybe[0].zone[1]`
+#> manual: Use `one(other_thing.maybe[*].zone[1])`
+#> manual: Use `other_thing.maybe[*].zone[1]`
+#> guess: Use `other_thing.maybe[1].zone` (moves the index)
