@@ -36,7 +36,7 @@ from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
-from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes
+from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.fixes.strings import string_fixes
 from splat_ls.lint.heuristics.nesting import (
     holds_list,
@@ -69,7 +69,8 @@ def mismatch_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield replace_node(context, "toset([])")
     yield null_filter_fix(context, site)
     if skipped := skipped_key(site):
-        yield from map_key_fixes(site, skipped)
+        yield from own_map_element(site, skipped)
+        yield from map_key_fixes(skipped)
         return
     if failure.kind is not FailureKind.TYPE or failure.expected is None:
         return

@@ -29,17 +29,22 @@ from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.readers import final_uses, is_opaque
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
 _MAX_KEYS: Final = 3
 """The maximum number of known keys to offer in an editor's menu."""
 
 
-def map_key_fixes(site: FailureSite, skipped: SkippedKey) -> Iterator[Fix | None]:
-    """Yields the candidates for a map that lacks its key. Only the reader's own element can be automatic."""
+def own_map_element(site: FailureSite, skipped: SkippedKey) -> Iterator[Fix | None]:
+    """Yields the reader's own element of a map that lacks its key, if that fix comes first and can be automatic."""
     if _only_lacks_key(site, skipped):
         yield from own_element(skipped.context, skipped.collection, skipped.steps_code())
-    yield from map(manual, skipped_key_fixes(skipped, block=None))
+
+
+def map_key_fixes(skipped: SkippedKey) -> Iterator[Fix | None]:
+    """Yields all candidates for a map that lacks its key, as manual fixes."""
+    return map(manual, skipped_key_fixes(skipped, block=None))
 
 
 def _only_lacks_key(site: FailureSite, skipped: SkippedKey) -> bool:
@@ -206,11 +211,14 @@ def _reads_list(skipped: SkippedKey, end: int | None) -> bool:
 
 
 def _takes_one_element(skipped: SkippedKey) -> bool:
-    """Returns whether the code around a node suggests one element: it's a string, or a function that gets its map."""
+    """Returns whether one element fits the code around a node as well as all elements do, or better."""
     context = skipped.context
     if context.is_in_string:
         return True
-    return context.consuming_function is not None and apply_steps(skipped.element, skipped.steps, context.scope).is_map
+    if context.consuming_function and apply_steps(skipped.element, skipped.steps, context.scope).is_map:
+        return True
+    # Without a star, nothing asks for all elements where any type is accepted, as in `region = local.stages.region`.
+    return not has_splat(skipped.node) and any(map(is_opaque, final_uses(context)))
 
 
 def _has_count(block: Declaration | None) -> bool:

@@ -20,7 +20,7 @@ from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
 from splat_ls.lint.fixes.indexes import movable_indexes, move_one_index
 from splat_ls.lint.fixes.replace import replace_node
-from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes
+from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.terraform.semantic.splats import Splat
@@ -48,7 +48,7 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
         yield _without_value(site, own)
 
     if skipped := skipped_key(site):
-        yield from map_key_fixes(site, skipped)
+        yield from own_map_element(site, skipped)
 
     if site.splat:
         # The attribute is missing because an earlier index is meant for the list: `x[*].tags[i]["Name"]`.
@@ -68,6 +68,11 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
             yield fix
     elif site.iterator:
         yield _with_value(site)
+
+    # A map's other fixes come last, because a key that's one typo away is likelier.
+    # For example, `local.lists.name` means `local.lists.names`, even if each element has a `name`.
+    if skipped:
+        yield from map_key_fixes(skipped)
 
 
 def _with_value(site: FailureSite) -> Fix | None:

@@ -97,8 +97,8 @@ resource "terraform_data" "a" {
   input    = var.sites.tags["Team"]
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.sites` is a map, so it needs a key before `tags`
 #> unsafe: Use `each.value.tags["Team"]`
-#> manual: Use `{ for k, o in var.sites : k => o.tags["Team"] }` (keeps the keys)
-#> manual: Use `values(var.sites)[*].tags["Team"]`
+#> guess: Use `{ for k, o in var.sites : k => o.tags["Team"] }` (keeps the keys)
+#> guess: Use `values(var.sites)[*].tags["Team"]` (all elements)
 }
 
 resource "terraform_data" "a" {
@@ -106,8 +106,8 @@ resource "terraform_data" "a" {
   input    = var.sites.ips[0]
 #>           ^^^^^^^^^^^^^^^^ error type-mismatch: `var.sites` is a map, so it needs a key before `ips`
 #> manual: Use `each.value.ips[0]`
-#> manual: Use `{ for k, o in var.sites : k => o.ips[0] }` (keeps the keys)
-#> manual: Use `values(var.sites)[*].ips[0]`
+#> guess: Use `{ for k, o in var.sites : k => o.ips[0] }` (keeps the keys)
+#> guess: Use `values(var.sites)[*].ips[0]` (all elements)
 }
 
 variable "vms" { type = map(object({ name = string, nics = list(object({ ip = string })) })) }
@@ -181,3 +181,30 @@ output "c" { value = "net-${local.stages.name}" }
 #>                          ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `name`
 #> guess: Use `join(", ", values(local.stages)[*].name)` (all elements)
 #> guess: Use `jsonencode(values(local.stages)[*].name)` (as JSON)
+
+locals { stages = { dev = { region = "eu" }, prod = { region = "us" } } }
+module "app" {
+  source = "example/app/aws"
+  region = local.stages.region
+#>         ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `region`
+#> guess: Use `{ for k, o in local.stages : k => o.region }` (keeps the keys)
+#> guess: Use `values(local.stages)[*].region` (all elements)
+}
+
+### A late star asks for all elements of a map, whatever the place takes
+locals { stages = { dev = { region = "eu" }, prod = { region = "us" } } }
+module "app" {
+  source  = "example/app/aws"
+  regions = local.stages.region[*]
+#>          ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `region`
+#> manual: Use `values(local.stages)[*].region`
+#> manual: Use `{ for k, o in local.stages : k => o.region }` (keeps the keys)
+}
+
+### A key that's one typo away comes first
+locals { groups = { names = { name = "a" }, other = { name = "b" } } }
+output "a" { value = local.groups.name }
+#>                   ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.groups` is a map, so it needs a key before `name`
+#> manual: Use `local.groups.names`
+#> manual: Use `{ for k, o in local.groups : k => o.name }` (keeps the keys)
+#> manual: Use `values(local.groups)[*].name`
