@@ -218,7 +218,9 @@ def _takes_one_element(skipped: SkippedKey) -> bool:
     if context.consuming_function and apply_steps(skipped.element, skipped.steps, context.scope).is_map:
         return True
     # Without a star, nothing asks for all elements where any type is accepted, as in `region = local.stages.region`.
-    return not has_splat(skipped.node) and any(map(is_opaque, final_uses(context)))
+    # Don't follow the value out of a function, because a function such as `concat` does ask for a list.
+    uses = [context] if context.consuming_function else final_uses(context)
+    return not has_splat(skipped.node) and any(map(is_opaque, uses))
 
 
 def _has_count(block: Declaration | None) -> bool:

@@ -191,7 +191,7 @@ module "app" {
 #> guess: Use `values(local.stages)[*].region` (all elements)
 }
 
-### A late star asks for all elements of a map, whatever the place takes
+### A late star or a function for lists asks for all elements of a map
 locals { stages = { dev = { region = "eu" }, prod = { region = "us" } } }
 module "app" {
   source  = "example/app/aws"
@@ -199,6 +199,9 @@ module "app" {
 #>          ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `region`
 #> manual: Use `values(local.stages)[*].region`
 #> manual: Use `{ for k, o in local.stages : k => o.region }` (keeps the keys)
+  others  = distinct(local.stages.region)
+#>                   ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `region`
+#> manual: Use `values(local.stages)[*].region`
 }
 
 ### A key that's one typo away comes first
