@@ -71,17 +71,7 @@ def late_index(skipped: SkippedKey) -> LateIndex | None:
 
     if own := _own_index(context, collection, skipped.steps):
         number = node.steps.index(own)
-        name = step_name(node.steps[number - 1])
-        # Go by the name if the type is unknown, because an attribute with a singular name is rarely a collection.
-        # For example, `x.id[count.index]` reads one ID, but `x.ips[count.index]` may pick one of the addresses.
-        if name and not is_plural(name) and not value_before(number).type.kinds:
-            return LateIndex(number, Likelihood.PROBABLE)
-        # Move the key of a reader that's surely in step with the collection, because code rarely has that key twice.
-        # For example, with `count = length(x)`, `x.ips[count.index]` means `x[count.index].ips`.
-        # A switch doesn't count, because its only instance may hold the list that the index is meant for.
-        if _key_code(context, own) in _matching_keys(context, collection) and not _is_switch(context, collection):
-            return LateIndex(number, Likelihood.PROBABLE)
-        return LateIndex(number, Likelihood.AMBIGUOUS)
+        return LateIndex(number, _likelihood_of_own_index(skipped, own, attribute=value_before(number)))
 
     if is_plain_map and not _is_iterated(context, collection):
         # Move any key that a map may have, because code outside a loop over the map usually picks one element.
@@ -111,6 +101,24 @@ def has_own_index(context: NodeContext, collection: Expression) -> bool:
         if isinstance(node, Traversal):
             steps += [step for step in node.steps if step.start >= collection.end]
     return _own_index(context, collection, steps) is not None
+
+
+def _likelihood_of_own_index(skipped: SkippedKey, index: IndexStep, attribute: Value) -> Likelihood:
+    """Returns how likely it is that the reader's own key comes too late. `attribute` is the value before the key."""
+    context = skipped.context
+    steps = skipped.node.steps
+    name = step_name(steps[steps.index(index) - 1])
+    # Go by the name if the type is unknown, because an attribute with a singular name is rarely a collection.
+    # For example, `x.id[count.index]` reads one ID, but `x.ips[count.index]` may pick one of the addresses.
+    if name and not is_plural(name) and not attribute.type.kinds:
+        return Likelihood.PROBABLE
+    # Move the key of a reader that's surely in step with the collection, because code rarely has that key twice.
+    # For example, with `count = length(x)`, `x.ips[count.index]` means `x[count.index].ips`.
+    # A switch doesn't count, because its only instance may hold the list that the index is meant for.
+    is_in_step = _key_code(context, index) in _matching_keys(context, skipped.collection)
+    if is_in_step and not _is_switch(context, skipped.collection):
+        return Likelihood.PROBABLE
+    return Likelihood.AMBIGUOUS
 
 
 def _own_index(context: NodeContext, collection: Expression, steps: Sequence[Step]) -> IndexStep | None:

@@ -1,6 +1,6 @@
-"""Recognizes a second star that's missing, and a star that comes too late, as in `var.hosts.name[*]`.
+"""Recognizes a star that comes too late, and a second star that's missing.
 
-That code means `var.hosts[*].name`.
+For example, `var.hosts.name[*]` means `var.hosts[*].name`.
 Merely adding the missing star would pass validation, but `var.hosts[*].name[*]` is a list of lists.
 """
 
