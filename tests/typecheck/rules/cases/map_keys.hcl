@@ -94,11 +94,11 @@ resource "terraform_data" "a" {
 ### The reader's own element of a map comes first
 resource "terraform_data" "a" {
   for_each = var.sites
-  input    = var.sites.tags["Team"]
-#>           ^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.sites` is a map, so it needs a key before `tags`
-#> unsafe: Use `each.value.tags["Team"]`
-#> guess: Use `{ for k, o in var.sites : k => o.tags["Team"] }` (keeps the keys)
-#> guess: Use `values(var.sites)[*].tags["Team"]` (all elements)
+  input    = var.sites.tags["a"]
+#>           ^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `var.sites` is a map, so it needs a key before `tags`
+#> unsafe: Use `each.value.tags["a"]`
+#> guess: Use `{ for k, o in var.sites : k => o.tags["a"] }` (keeps the keys)
+#> guess: Use `values(var.sites)[*].tags["a"]` (all elements)
 }
 
 resource "terraform_data" "a" {
