@@ -33,7 +33,10 @@ def gitlab(reports: Sequence[Report]) -> Iterator[str]:
 
 
 def _description(report: Report, folder: str) -> str:
-    """Returns a finding's message. For a link, it starts with the link's path, because modules can share the target."""
+    """Returns a finding's message.
+
+    For a link, the link's path comes first, because several modules can link to the same file.
+    """
     path = relative_path(report.path, folder)
     if path == path_in_repository(report.path, folder):
         return report.message

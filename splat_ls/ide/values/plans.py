@@ -92,7 +92,7 @@ class Plans(Record, dict=True):
     """The addresses of the variables whose values are ignored, so that only their types are known."""
     budget: int = _TABLE_BUDGET
     steps: tuple[Step, ...] = ()
-    """Steps to apply to the node, such as the `.Name` that picks one of a resource's `tags`. They read no names."""
+    """Steps to apply to the node, such as the `.Name` that picks one of a resource's `tags`. Any index is literal."""
 
     @property
     def _environments(self) -> Mapping[str, Module]:

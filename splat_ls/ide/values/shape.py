@@ -183,7 +183,8 @@ def _as_written(plans: Plans) -> Planned | None:
     if any(isinstance(step, IndexStep) and not is_literal_index(step) for step in inner_steps):
         return None
     written = Plans(argument, budget=plans.budget, steps=inner_steps).without_placeholders()
-    # Only let the argument's code decide on the outline of the whole value, because a part of a `for` needn't be a map.
+    # Don't pass `argument` for a part of its value, because `_telling_outline` treats the value of a `for` as a map.
+    # For example, with `tags = { for … }`, `tags.Name` is a string.
     view = partial(_telling_outline, splat.context if inner_steps else argument)
     # Give up if no value is worth showing. Nulls don't count: with `ipv6_cidr_block = null`, the provider sets a value.
     if not any(view(value) for value in written.values if not value.is_null):

@@ -48,9 +48,11 @@ def map_key_fixes(skipped: SkippedKey) -> Iterator[Fix | None]:
 
 
 def _only_lacks_key(site: FailureSite, skipped: SkippedKey) -> bool:
-    """Returns whether an element is refused as a whole or lacks an attribute, and no star or key comes too late.
+    """Returns whether the missing key is the only sign of a mistake, so that adding a key is the only reading.
 
-    Any other failure casts doubt on more than the key. For example, the `[0]` of `var.sites.ips[0]` may pick a site.
+    The failure must be an element of the wrong type, or an attribute that the element lacks.
+    A failing index or a later star gives a second reading.
+    For example, the `[0]` of `var.sites.ips[0]` may pick a site.
     """
     failure = site.failure
     is_refused = failure.kind is FailureKind.TYPE and failure.expected is not None
@@ -217,7 +219,8 @@ def _takes_one_element(skipped: SkippedKey) -> bool:
         return True
     if context.consuming_function and apply_steps(skipped.element, skipped.steps, context.scope).is_map:
         return True
-    # Without a star, nothing asks for all elements where any type is accepted, as in `region = local.stages.region`.
+    # One element also fits a use of unknown type, unless a star asks for all elements.
+    # An example is `region = local.stages.region` in a call to a module that isn't installed.
     # Don't follow the value out of a function, because a function such as `concat` does ask for a list.
     uses = [context] if context.consuming_function else final_uses(context)
     return not has_splat(skipped.node) and any(map(is_opaque, uses))

@@ -128,8 +128,9 @@ def decides_instances(attribute: AttributeContext) -> bool:
 def feeds_for_each(attribute: AttributeContext) -> bool:
     """Returns whether an attribute is a top-level block's `for_each`, or is read by one.
 
-    OpenTofu's `enabled` counts too, because it also refuses a sensitive value. `count` accepts one.
-    The value is followed through locals, into the modules that it's passed to, and out of any of their outputs.
+    OpenTofu's `enabled` counts too, because `enabled` also refuses a sensitive value. `count` doesn't.
+    The search follows locals and the arguments of module calls.
+    Any output of a called module is assumed to depend on each argument of the call.
     """
     waiting = [attribute]
     seen = set()
