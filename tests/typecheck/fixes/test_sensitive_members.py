@@ -24,18 +24,20 @@ def repeated(repetition):
     return f'resource "terraform_data" "a" {{\n  {repetition}\n}}\n'
 
 
+NAMES_IN_LOOP = "[for name, user in var.users : name]"
+IN_LOCAL = f"locals {{ names = {NAMES_IN_LOOP} }}\n"
+TO_CHILD = f'module "child" {{\n  source = "./child"\n  keys = {NAMES_IN_LOOP}\n}}\n'
+TO_ECHO = f'module "echo" {{\n  source = "./echo"\n  keys = {NAMES_IN_LOOP}\n}}\n'
+MERGED = "merge(var.users, {})"
 CASES = [
     # The variable's type and value, the code, its first fix, and whether `--unsafe` applies that fix.
-    (MAP, repeated("for_each = var.users"), "merge(var.users, {})", True),
-    (TOKEN_MAP, repeated("for_each = var.users"), "merge(var.users, {})", True),
-    (MAP, repeated('for_each = { for k, user in var.users : k => user if k != "" }'), "merge(var.users, {})", True),
-    (
-        MAP,
-        "locals { names = keys(var.users) }\n" + repeated("for_each = toset(local.names)"),
-        "merge(var.users, {})",
-        True,
-    ),
-    (MAP, 'module "child" {\n  source = "./child"\n  keys = toset(keys(var.users))\n}\n', "merge(var.users, {})", True),
+    (MAP, repeated("for_each = var.users"), MERGED, True),
+    (TOKEN_MAP, repeated("for_each = var.users"), MERGED, True),
+    (MAP, repeated('for_each = { for k, user in var.users : k => user if k != "" }'), MERGED, True),
+    (MAP, repeated("for_each = length(var.users) > 0 ? { a = 1 } : {}"), MERGED, True),
+    (MAP, IN_LOCAL + repeated("for_each = toset(local.names)"), MERGED, True),
+    (MAP, TO_CHILD, MERGED, True),
+    (MAP, TO_ECHO + repeated("for_each = module.echo.keys"), MERGED, True),
     (LIST, repeated("for_each = { for user in var.users : user.name => user }"), "coalesce(var.users, [])", False),
     (LIST, repeated("for_each = toset(var.users[*].name)"), "coalesce(var.users, [])[*].name", False),
     (
@@ -46,16 +48,11 @@ CASES = [
     ),
     (TOKEN_LIST, repeated("for_each = { for i, token in var.users : i => token }"), "coalesce(var.users, [])", False),
     (TOKEN_LIST, repeated("for_each = length(var.users) > 0 ? { a = 1 } : {}"), "coalesce(var.users, [])", False),
-    (
-        MAP,
-        'module "echo" {\n  source = "./echo"\n  keys = toset(keys(var.users))\n}\n'
-        + repeated("for_each = module.echo.keys"),
-        "merge(var.users, {})",
-        True,
-    ),
-    # `merge` gives an object, for which `lookup` and `values` have other results than for a map.
+    # `merge` gives an object, for which `lookup`, `keys` and `values` have other results than for a map.
     (TOKEN_MAP, repeated('for_each = toset([lookup(var.users, "port", 443)])'), "coalesce(var.users, {})", False),
-    (TOKEN_MAP, repeated("for_each = { all = values(var.users) }"), "merge(var.users, {})", False),
+    (TOKEN_MAP, repeated("for_each = { all = values(var.users) }"), MERGED, False),
+    (MAP, repeated("for_each = { all = values(var.users)[*].name }"), MERGED, False),
+    (MAP, repeated("for_each = { all = toset(keys(var.users)) }"), MERGED, False),
     # These are near misses, where `coalesce` does no harm.
     (NAMES, repeated("for_each = toset(var.users)"), "coalesce(var.users, [])", True),
     (MAP, repeated("count = length(var.users)"), "coalesce(var.users, {})", True),
