@@ -44,11 +44,19 @@ class CheckRequest(Record):
     depth: Depth = Depth.FULL
     checks_environments: bool = True
     """Whether to repeat the check in each environment. If false, files such as `prod.tfvars` are ignored."""
+    follows_calls: bool = True
+    """Whether an argument of a `module` block also gets findings for the failures in the called module.
+
+    Those findings have no fixes, and cost one evaluation of the called module for each instance.
+    """
 
 
 EVERYTHING: Final = CheckRequest()
 WITHOUT_FIXES: Final = CheckRequest(depth=Depth.NONE)
 FOR_MESSAGES: Final = CheckRequest(repairs_causes=False, depth=Depth.ADVICE)
+FOR_OWN_MESSAGES: Final = replace(FOR_MESSAGES, follows_calls=False)
+FOR_SAFE_FIXES: Final = replace(FOR_OWN_MESSAGES, depth=Depth.SAFE)
+FOR_GROUPING: Final = CheckRequest(repairs_causes=False)
 
 
 class Unchecked(Record):
@@ -93,9 +101,10 @@ def try_check_attribute(
             nonlocal is_truncated
             is_truncated |= attribute.inference.is_truncated
             if request == FOR_MESSAGES:
-                # Skip `_is_truncated_in_plan` while the user types, because editors don't show its warning.
                 return advised_findings(attribute, rules, settings)
-            is_truncated |= _is_truncated_in_plan(attribute)
+            # Only a full check asks `_is_truncated_in_plan`, because only the command line shows its warning.
+            if request.depth is Depth.FULL:
+                is_truncated |= _is_truncated_in_plan(attribute)
             return check_attribute(attribute, rules, settings, request)
 
         whole = AttributeContext.of(module, placed)
@@ -149,7 +158,7 @@ def check_attribute(
 ) -> list[Finding]:
     """Returns the findings of an attribute, with the fixes that work. Offsets count from the start of its section."""
     off = {rule.code for rule in rules if not rule.is_on(settings)}
-    at_call = call_violations(attribute, rules, off)
+    at_call = call_violations(attribute, rules, off) if request.follows_calls else []
     found = [*one_per_traversal(violations(attribute, rules, off), settings), *at_call]
     mistakes = [reported for reported in found if reported.is_mistake and not reported.rule.is_about_spelling]
     for rule in rules:
@@ -177,7 +186,9 @@ def check_attribute(
     for values, group in by_values.items():
         # Fixes that are built from a plan's values may reveal a key from tfvars, and are then dropped below.
         # So validate all such fixes, not just the first: the message may need a later one.
-        depth = Depth.FULL if group[0].is_about_written_shape else request.depth
+        depth = request.depth
+        if depth is Depth.ADVICE and group[0].is_about_written_shape:
+            depth = Depth.FULL
         valid = valid_fixes(values, list(_with_wanted_fixes(group, request)), rules, depth)
         for reported, fixes in zip(group, valid, strict=True):
             finding = _finding(reported, list(_offered(fixes, reported)), settings)

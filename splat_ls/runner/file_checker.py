@@ -14,7 +14,7 @@ from splat_ls.lint.failures.shared_cause import SharedCause
 from splat_ls.lint.fixes.fix import Applicability
 from splat_ls.lint.rule import Rule, Topic
 from splat_ls.lint.settings import Settings
-from splat_ls.runner.attribute_checker import CheckRequest, Unchecked, try_check_attribute
+from splat_ls.runner.attribute_checker import FOR_GROUPING, CheckRequest, Unchecked, try_check_attribute
 from splat_ls.runner.finding import Finding, PlacedFinding
 from splat_ls.runner.grouping import Repair, by_cause, group_key, one_for_all
 from splat_ls.runner.name_checker import check_names
@@ -36,6 +36,7 @@ def check_file(
     rules: Sequence[Rule],
     on_unchecked: Callable[[Unchecked], None] = _reraise,
     on_parse_errors: Callable[[Sequence[ParseError]], None] = lambda _: None,
+    request: CheckRequest = FOR_GROUPING,
 ) -> tuple[Finding, ...]:
     """Returns the findings of a file in source order, without caching them.
 
@@ -46,9 +47,7 @@ def check_file(
     all_unchecked: list[Unchecked] = []
     for start, section in zip(tree.starts, tree.sections, strict=False):
         for placed in section.attributes():
-            findings, unchecked = try_check_attribute(
-                placed, file_module, rules, settings, CheckRequest(repairs_causes=False)
-            )
+            findings, unchecked = try_check_attribute(placed, file_module, rules, settings, request)
             found += [(start, finding) for finding in findings]
             if unchecked:
                 all_unchecked.append(unchecked.shifted(start))
@@ -62,7 +61,7 @@ def check_file(
     def repair(start: Offset, finding: Finding) -> Finding:
         placed = attribute_of(tree, (start, finding))
         findings, unchecked = try_check_attribute(
-            placed, file_module, rules, settings, CheckRequest(within=finding.span)
+            placed, file_module, rules, settings, replace(request, repairs_causes=True, within=finding.span)
         )
         if unchecked and not unchecked.is_partly_checked:
             on_unchecked(unchecked.shifted(start))
@@ -91,7 +90,7 @@ def visible_findings(
     ignored_causes = cache(partial(_ignored_causes, rules=rules))
 
     def is_ignored(cause: SharedCause, start: Offset) -> bool:
-        is_ignored_in = partial(ignored_causes, is_child=bool(cause.calls))
+        is_ignored_in = partial(ignored_causes, is_child=bool(cause.calls), follows_calls=cause.involves_call)
         if group_key(start, cause) in is_ignored_in(tree, module):
             return True
         elsewhere = files_with_uses(cause, module)
@@ -109,7 +108,9 @@ def visible_findings(
     return tuple(sorted(findings, key=_source_order))
 
 
-def _ignored_causes(tree: Tree, module: Module, rules: Sequence[Rule], *, is_child: bool) -> set[Hashable]:
+def _ignored_causes(
+    tree: Tree, module: Module, rules: Sequence[Rule], *, is_child: bool, follows_calls: bool
+) -> set[Hashable]:
     """Returns the `group_key` of each cause that has an ignore comment at one of its uses in `tree`.
 
     The settings have no effect: all rules are run to find the uses.
@@ -119,7 +120,7 @@ def _ignored_causes(tree: Tree, module: Module, rules: Sequence[Rule], *, is_chi
     if comments.is_empty:
         return set()
     ignored = set()
-    for start, use in uses_in(tree, module, rules, touches=comments.covers):
+    for start, use in uses_in(tree, module, rules, touches=comments.covers, follows_calls=follows_calls):
         assert use.cause
         # Any comment that hides a finding in a child module also hides the finding at the call.
         hides = comments.hides

@@ -7,7 +7,6 @@ aren't being checked.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import Final
 
 from splat_ls.base.record import replace
 from splat_ls.base.span import Span
@@ -21,11 +20,14 @@ from splat_ls.runner.name_checker import name_findings
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext
 
-_AS_CALLED: Final = replace(WITHOUT_FIXES, checks_environments=False)
-
 
 def uses_in(
-    tree: Tree, module: Module, rules: Sequence[Rule], touches: Callable[[Span], bool] = lambda _: True
+    tree: Tree,
+    module: Module,
+    rules: Sequence[Rule],
+    touches: Callable[[Span], bool] = lambda _: True,
+    *,
+    follows_calls: bool = True,
 ) -> Iterator[PlacedFinding]:
     """Yields a finding without fixes for each use of a shared cause, in the attributes whose span `touches` accepts.
 
@@ -33,14 +35,16 @@ def uses_in(
     For example, suppose that `var.hosts[*].nmae` in `module` also makes a call to `module` fail. The findings at `nmae`
     and at the call then share a cause, so an ignore comment at `nmae` hides both.
     """
+    request = replace(WITHOUT_FIXES, follows_calls=follows_calls)
+    without_tfvars = replace(request, checks_environments=False)
 
     def find(attribute: AttributeContext) -> list[Finding]:
         # Ignore the `Unchecked` result. It's reported when the attribute's file is checked.
-        findings, _ = try_check_attribute(attribute.placed, attribute.module, rules, Settings(), WITHOUT_FIXES)
+        findings, _ = try_check_attribute(attribute.placed, attribute.module, rules, Settings(), request)
         # Also check without environments, because code that works with `example.tfvars` may still fail for a caller.
         # That code has to count as a use. Otherwise, an ignore comment on it wouldn't hide the caller's finding.
         if attribute.module.has_environments:
-            as_called, _ = try_check_attribute(attribute.placed, attribute.module, rules, Settings(), _AS_CALLED)
+            as_called, _ = try_check_attribute(attribute.placed, attribute.module, rules, Settings(), without_tfvars)
             locations = {finding.location_key for finding in findings}
             findings += [finding for finding in as_called if finding.location_key not in locations]
         uses = [replace(finding, cause=finding.cause or finding.as_cause) for finding in findings]
@@ -55,7 +59,7 @@ def uses_in(
         yield from ((start, use) for use in name_findings(section.block, module, name_rules, Settings()) if use.cause)
         for placed in section.attributes():
             if touches(placed.text_span.shifted(start)) and not is_trivial(file_module, placed):
-                uses = AttributeContext(file_module, placed).cached((uses_in, *rules), find)
+                uses = AttributeContext(file_module, placed).cached((uses_in, follows_calls, *rules), find)
                 yield from ((start, use.shifted(placed.start)) for use in uses)
 
 

@@ -14,6 +14,7 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.value_policy import is_reportable, is_unmade_choice, placeholders
 from splat_ls.runner.calls.blame import culprits
 from splat_ls.runner.calls.call_failures import ChildFailure, Evidence, failures_in_call
+from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import inference_of, value_at
@@ -66,6 +67,9 @@ def blamed_failures(caller: Module, call: Block) -> Sequence[BlamedFailure]:
 def argument_failures(argument: AttributeContext) -> list[BlamedFailure]:
     """Returns the failures in a called module that are reported at an argument of the call."""
     if argument.child is None:
+        return []
+    if repetition_of(argument.placed):
+        # Don't evaluate the called module for `count` or `for_each`, because only a variable or `source` is blamed.
         return []
     failures = blamed_failures(argument.module, argument.placed.blocks[0])
     return [blamed for blamed in failures if blamed.argument == argument.placed.attribute.name]

@@ -1,0 +1,181 @@
+"""Directly after an edit of a module call, code actions don't evaluate the called module, and are still the same."""
+
+from __future__ import annotations
+
+import re
+from cProfile import Profile
+
+import pytest
+
+from splat_ls.runner.calls.call_path import CallStep
+from tests.server.reference_updates import AUTOMATIC, RESOLVING
+from tests.support.editor import Editor, checked, opened
+from tests.support.folders import write
+
+CHILD = """\
+variable "name" { type = string }
+variable "zones" { type = list(string) }
+variable "ids" { default = [] }
+output "zone" { value = "${var.name}${var.zones[0]}" }
+"""
+CALLER = """\
+terraform {}
+variable "on" { default = false }
+resource "terraform_data" "pair" { count = 2 }
+resource "terraform_data" "nat" { count = var.on ? 1 : 0 }
+resource "terraform_data" "keyed" { for_each = toset(["a"]) }
+locals { more = terraform_data.pair[*].id }
+module "m" {
+  source   = "./m"
+  for_each = toset([for n in range(3) : "k${n}"])
+  name     = "old-${each.key}"
+  zones    = each.key == "k1" ? [] : ["b"]
+  ids      = concat(terraform_data.pair.*.id, local.more)
+}
+output "zones" { value = module.m[*].zone }
+output "zone" { value = module.m.zone }
+output "pair" { value = terraform_data.pair.*.output }
+output "nat" { value = terraform_data.nat[0].id }
+"""
+CALLERS = {
+    "plain": CALLER,
+    "past the limit": CALLER.replace("range(3)", "range(40)"),
+    "an ignore comment at the call": CALLER.replace('["b"]', '["b"] # splat-ls: ignore'),
+    "an ignore comment for the file": "# splat-ls: ignore-file[legacy-index]\n" + CALLER,
+    "a mistake in an argument": CALLER.replace("old-${each.key}", "old-${each.kye}"),
+    "a mistake in a local that's passed": CALLER.replace("pair[*].id", "keyed[*].id"),
+}
+REQUESTS = {
+    "light bulb": {"triggerKind": AUTOMATIC},
+    "menu": {},
+    "fix all": {"triggerKind": AUTOMATIC, "only": ["source.fixAll"]},
+}
+
+
+async def edited(tmp_path, text, child=CHILD):
+    """Returns an editor and its file, directly after an edit. Nothing is checked until the test awaits something."""
+    write(tmp_path, {"m/main.tf": child})
+    editor = Editor(tmp_path, options={"diagnostics": {"delay": 0}}, text_document=RESOLVING)
+    file = await opened(editor, text)
+    file.replace("old-", "new-")
+    return editor, file
+
+
+def evaluations(profile):
+    """Counts the evaluations of a called module that look for failures."""
+    return sum(entry.callcount for entry in profile.getstats() if entry.code is CallStep.called_by.__code__)
+
+
+def action(file, code, title, **context):
+    (found,) = (found for found in file.actions(file.text.index(code), **context) if found["title"].startswith(title))
+    return found
+
+
+@pytest.mark.parametrize("kind", REQUESTS)
+@pytest.mark.parametrize("caller", CALLERS)
+async def test_actions_at_a_splat_do_not_evaluate_the_call(tmp_path, caller, kind):
+    editor, file = await edited(tmp_path, CALLERS[caller])
+    findings_before = file.codes
+    cursor = file.text.index("[*].zone")
+    with Profile() as profile:
+        at_once = file.actions(cursor, **REQUESTS[kind])
+    assert at_once
+    assert evaluations(profile) == 0
+    assert await checked(editor, file) == findings_before
+    assert file.actions(cursor, **REQUESTS[kind]) == at_once
+
+
+@pytest.mark.parametrize("kind", ["light bulb", "menu"])
+async def test_the_finding_of_a_call_can_be_ignored(tmp_path, kind):
+    _, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        ignore = action(file, '== "k1"', "Ignore", **REQUESTS[kind])
+    assert '["b"] # splat-ls: ignore[fails-by-default]' in file.after(ignore)
+    assert evaluations(profile) > 0
+
+
+async def test_the_menu_of_a_line_has_the_finding_of_a_call(tmp_path):
+    _, file = await edited(tmp_path, CALLER)
+    assert action(file, "  zones ", "Ignore")
+
+
+@pytest.mark.parametrize(
+    ("title", "kind"), [("Fix all", "fix all"), ("Replace all 2", "menu"), ("Replace all 2", "light bulb")]
+)
+async def test_an_action_covers_a_legacy_splat_in_an_argument(tmp_path, title, kind):
+    _, file = await edited(tmp_path, CALLER)
+    assert file.after(action(file, ".*.output", title, **REQUESTS[kind])) == file.text.replace(".*.", "[*].")
+
+
+async def test_fixing_the_workspace_does_not_evaluate_the_call(tmp_path):
+    write(tmp_path, {"main.tf": CALLERS["a mistake in an argument"], "m/main.tf": CHILD})
+    editor = Editor(tmp_path)
+    with Profile() as profile:
+        await editor.run("splat-ls.fixAllInWorkspace")
+    (edits,) = editor.edits[0]["changes"].values()
+    assert {edit["range"]["start"]["line"] for edit in edits} == {11, 15}
+    assert evaluations(profile) == 0
+
+
+async def test_updating_references_covers_an_argument(tmp_path):
+    _, file = await edited(tmp_path, CALLER.replace("pair.*", "keyed[*]"))
+    updated = file.after(action(file, "[*].output", "Update all 2 references"))
+    assert "concat(values(terraform_data.keyed)[*].id," in updated
+
+
+async def test_a_light_bulb_counts_the_references_through_a_local(tmp_path):
+    lines = ["all = terraform_data.keyed", "ids = local.all[*].id", "outputs = local.all[*].output", 'name = "old-"']
+    text = 'resource "terraform_data" "keyed" { for_each = toset(["a"]) }\nlocals {\n' + "\n".join(lines) + "\n}\n"
+    _, file = await edited(tmp_path, text)
+    assert action(file, "[*].id", "Update all references", triggerKind=AUTOMATIC)
+
+
+@pytest.mark.parametrize("code", ["for_each = toset([for", ".*.id"])
+async def test_a_hover_on_a_part_of_a_call_does_not_evaluate_it(tmp_path, code):
+    _, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        assert file.ask("hover", file.text.index(code) + 1)
+    assert evaluations(profile) == 0
+
+
+async def test_a_new_finding_of_the_call_arrives_after_a_request(tmp_path):
+    editor, file = await edited(tmp_path, CALLER.replace("? [] :", '? ["a"] :'))
+    file.replace('? ["a"] :', "? [] :")
+    assert file.actions(file.text.index("[*].zone"))
+    await checked(editor, file)
+    assert '? [] : ["b"]' in file.text[file.span(file.findings[0]["range"])]
+
+
+WRONG_CHILD = """\
+variable "name" { type = string }
+resource "terraform_data" "pair" { count = 2 }
+locals { ids = [terraform_data.pair[*].id] }
+output "ids" { value = local.ids }
+output "joined" { value = join(var.name, local.ids) }
+"""
+SHARED_CAUSE = """\
+module "m" {
+  source = "./m"
+  name   = "old-"
+}
+output "joined" { value = var.on ? join(",", module.m.ids) : "" }
+output "legacy" { value = var.hosts.*.id }
+"""
+
+
+@pytest.mark.parametrize("comment", ["", " # splat-ls: ignore"])
+async def test_a_cause_in_the_called_module_has_the_same_menus_before_and_after_the_check(tmp_path, comment):
+    text = SHARED_CAUSE.replace('"./m"', f'"./m"{comment}')
+    for word in re.finditer(r"\w+", text):
+        editor, file = await edited(tmp_path, text, WRONG_CHILD)
+        at_once = file.actions(word.start())
+        await checked(editor, file)
+        assert file.actions(word.start()) == at_once
+
+
+async def test_an_ignored_cause_in_the_called_module_does_not_hold_up_another_menu(tmp_path):
+    _, file = await edited(tmp_path, SHARED_CAUSE.replace('"./m"', '"./m" # splat-ls: ignore'), WRONG_CHILD)
+    assert file.codes == ["legacy-splat"]
+    with Profile() as profile:
+        assert action(file, ".*.id", "Use")
+    assert evaluations(profile) == 0
