@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from threading import Event
 
 from splat_ls.server.server import SplatServer
 
@@ -14,8 +15,10 @@ class Connection:
     Without an event loop, the server doesn't wait for that pause.
     """
 
-    def __init__(self, send: Callable[[str], object], poll_seconds: float | None = None) -> None:
-        self._protocol = SplatServer(poll_seconds=poll_seconds).protocol
+    def __init__(
+        self, send: Callable[[str], object], poll_seconds: float | None = None, message_waits: Event | None = None
+    ) -> None:
+        self._protocol = SplatServer(poll_seconds=poll_seconds, message_waits=message_waits).protocol
         self._protocol.set_writer(_Writer(send), include_headers=False)
 
     def receive(self, message: str) -> None:

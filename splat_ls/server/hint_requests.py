@@ -16,6 +16,7 @@ from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.inlay_hints import InlayHint, inlay_hint
 from splat_ls.server import to_lsp
 from splat_ls.server.file import File
+from splat_ls.server.inbox import Inbox
 from splat_ls.server.notices import Notices
 from splat_ls.server.scheduler import Scheduler
 from splat_ls.workspace.workspace import Workspace
@@ -26,12 +27,11 @@ _Answer: TypeAlias = asyncio.Future[list[InlayHint]]
 class InlayHints:
     """Computes hints in the background, because Neovim requests all of a file's hints after each keystroke."""
 
-    def __init__(
-        self, workspace: Workspace, notices: Notices, scheduler: Scheduler, refresh: Callable[[], None]
-    ) -> None:
+    def __init__(self, workspace: Workspace, notices: Notices, inbox: Inbox, refresh: Callable[[], None]) -> None:
         self._workspace = workspace
         self._notices = notices
-        self._scheduler = scheduler
+        self._inbox = inbox
+        self._scheduler = Scheduler(inbox)
         self._refresh = refresh
         self._jobs: deque[tuple[Iterator[None], _Answer]] = deque()  # One for each unanswered request.
         self._is_paused = False
@@ -68,7 +68,7 @@ class InlayHints:
         self._jobs.append((job(), answer))
         if not self._is_paused:
             self._scheduler.start(self._run_jobs())
-        return [to_lsp.inlay_hint(hint, mapper) for hint in await answer]
+        return [to_lsp.inlay_hint(hint, mapper) for hint in await self._inbox.wait_aside(answer)]
 
     def pause(self) -> None:
         """Stops computing hints after an edit, so that the findings are ready sooner."""

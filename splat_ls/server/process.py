@@ -29,14 +29,15 @@ def serve(address: tuple[str, int] | None = None) -> None:
     logging.getLogger("pygls").setLevel(logging.ERROR)
     # Hide pygls's traceback for a message with invalid UTF-8, because `SplatServer` reads that message anyway.
     logging.getLogger("pygls.server").addFilter(lambda _: not isinstance(sys.exc_info()[1], UnicodeDecodeError))
-    server = SplatServer(on_editor=_watch, poll_seconds=POLL_SECONDS)
     if address:
+        server = SplatServer(on_editor=_watch, poll_seconds=POLL_SECONDS)
         # Let pygls log the port that it listens on.
         logging.getLogger("pygls.server").setLevel(logging.INFO)
         server.start_tcp(*address)
     else:
-        server.message_waits = threading.Event()
-        server.start_io(cast("BinaryIO", _Input(server.message_waits)))
+        message_waits = threading.Event()
+        server = SplatServer(on_editor=_watch, poll_seconds=POLL_SECONDS, message_waits=message_waits)
+        server.start_io(cast("BinaryIO", _Input(message_waits)))
     if server.protocol.exit_status:
         sys.exit(server.protocol.exit_status)
 

@@ -15,6 +15,7 @@ from splat_ls.base.span import Span, difference
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
 from splat_ls.server.cache import FindingCache
+from splat_ls.server.inbox import Inbox
 from splat_ls.server.scheduler import Scheduler
 from splat_ls.workspace.workspace import Workspace
 from tests.server import staged_module
@@ -80,7 +81,7 @@ def test_interruptions_change_no_finding(tmp_path, name):
 
 async def attempts_until_done(message_waits, between_batches):
     """Runs a step that caches nothing, and returns how often it has started."""
-    scheduler = Scheduler(message_waits)
+    scheduler = Scheduler(Inbox(message_waits))
     done = asyncio.Event()
     attempts = 0
 
@@ -103,7 +104,8 @@ async def attempts_until_done(message_waits, between_batches):
 def message_waits(monkeypatch):
     """The flag of a scheduler whose every step outlasts its batch."""
     monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
-    monkeypatch.setattr("splat_ls.server.scheduler._MAX_RESTARTS", 3)
+    monkeypatch.setattr("splat_ls.server.scheduler._PROMPT_RESTARTS", 3)
+    monkeypatch.setattr("splat_ls.server.scheduler._FIRST_GRACE_SECONDS", 60)
     return Event()
 
 

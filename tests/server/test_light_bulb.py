@@ -61,11 +61,10 @@ async def test_only_the_references_to_a_block_are_checked_in_other_files(tmp_pat
 def request_actions(tmp_path, monkeypatch):
     """Requests actions while another message waits. Returns the editor, the file and the request's ID."""
     message_waits = Event()
-    monkeypatch.setattr("splat_ls.server.server.SplatServer.message_waits", message_waits)
     monkeypatch.setattr("splat_ls.server.scheduler.BATCH_SECONDS", 0)
 
     async def request(**context):
-        editor = Editor(tmp_path)
+        editor = Editor(tmp_path, message_waits=message_waits)
         file = editor.open("main.tf", LOCALS)
         cursor = LOCALS.index(".*")
         params = {"textDocument": {"uri": file.uri}, "range": file.range(cursor, cursor)}

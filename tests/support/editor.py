@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Mapping
 from itertools import count
 from pathlib import Path
+from threading import Event
 from types import MappingProxyType
 from typing import Any, Final, TypeAlias
 
@@ -27,6 +28,7 @@ class Editor:
     editor can do with edits of several files, and `edits` has those that it was asked to make. `watches`: whether it
     can say which files change on the disk. `text_document` and `workspace` override capabilities.
     `has_root`: whether it has a workspace folder at all.
+    With `message_waits`, the server schedules its work as it does over standard input.
 
     `findings` are the last ones of each file, by URI, and `checked` the version that they're for. `published` has the
     names of files in the order in which their findings came.
@@ -44,6 +46,7 @@ class Editor:
         *,
         watches: bool = True,
         poll_seconds: float | None = None,
+        message_waits: Event | None = None,
         applies_edits: bool = True,
         refreshes_hints: bool = True,
         has_root: bool = True,
@@ -62,13 +65,14 @@ class Editor:
         self.edits: list[Json] = []
         self.edit_result: Json = {"applied": True}
         self.hint_refreshes = 0
+        self.on_answer: Callable[[], None] = lambda: None
         self.held_answers: list[Json] | None = None
         """If this is a list, the answers to requests for settings are put there instead of being sent."""
         self._request_ids = count()
         self._answers: dict[int, Json] = {}
         self.folders = {(root / name).as_uri(): settings for name, settings in folders.items()}
         self._heard = asyncio.Event()
-        self._connection = Connection(self._receive, poll_seconds)
+        self._connection = Connection(self._receive, poll_seconds, message_waits)
         in_workspace = {
             "applyEdit": applies_edits,
             "configuration": True,
@@ -157,6 +161,7 @@ class Editor:
         match message.get("method"):
             case None:
                 self._answers[message["id"]] = message
+                self.on_answer()
             case "textDocument/publishDiagnostics":
                 self.findings[params["uri"]] = params["diagnostics"]
                 self.checked[params["uri"]] = params.get("version")
