@@ -27,6 +27,7 @@ def main() -> None:
             _print_table(check.repositories(options.repository, versions, runs))
         files = list(_files_to_type_in(folder, options.file, scale))
         _print_table(server.typing(files, versions, scale))
+        _print_table(server.large_calls(folder / "calls", versions, scale))
         _print_table(parsing.costs(files, versions, runs))
         if options.callers:
             root, file = options.callers

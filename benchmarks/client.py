@@ -57,13 +57,17 @@ class Client:
 
     def edit(self, line: int, start: int, end: int, text: str) -> float:
         """Replaces a part of a line, and returns the seconds until the file's findings arrive."""
+        begun = perf_counter()
+        self.change(line, start, end, text)
+        self._wait_for_findings()
+        return perf_counter() - begun
+
+    def change(self, line: int, start: int, end: int, text: str) -> None:
+        """Replaces a part of a line, without waiting."""
         self._version += 1
         range_ = {"start": {"line": line, "character": start}, "end": {"line": line, "character": end}}
         params = {"textDocument": self._document, "contentChanges": [{"range": range_, "text": text}]}
-        begun = perf_counter()
         self._send({"method": "textDocument/didChange", "params": params})
-        self._wait_for_findings()
-        return perf_counter() - begun
 
     def hover(self, line: int, column: int) -> float:
         """Returns the seconds until a hover is answered."""
@@ -74,10 +78,16 @@ class Client:
 
     def move_cursor(self, line: int, column: int) -> None:
         """Asks for code actions, as VS Code does for its light bulb."""
+        self.code_actions(line, column, {"triggerKind": 2})
+
+    def code_actions(self, line: int, column: int, context: dict[str, object]) -> float:
+        """Returns the seconds until a request for code actions is answered."""
         position = {"line": line, "character": column}
-        context = {"diagnostics": [], "triggerKind": 2}
+        context = {"diagnostics": [], **context}
         params = {"textDocument": self._document, "range": {"start": position, "end": position}, "context": context}
+        begun = perf_counter()
         self._request("textDocument/codeAction", params)
+        return perf_counter() - begun
 
     def wait_until_idle(self) -> None:
         before = None

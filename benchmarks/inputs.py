@@ -55,6 +55,22 @@ def with_installed_copies(folder: Path, copies: int) -> None:
     (folder / ".terraform/modules/modules.json").write_text(json.dumps({"Modules": manifest}), "utf-8")
 
 
+def large_call(folder: Path, instances: int, resources: int) -> None:
+    """Calls a module with another `name` in each instance. The first line has a map splat, and the third has `name`."""
+    lines = [
+        'output "names" { value = module.m[*].name }',
+        'module "m" {',
+        '  name     = "p-${each.key}"',
+        '  source   = "./m"',
+        f'  for_each = toset([for n in range({instances}) : "k${{n}}"])',
+        "}",
+    ]
+    _write(folder, "\n".join(lines) + "\n")
+    body = 'input = [for part in split("-", var.name) : format("%s/%s", upper(part), substr(var.name, 0, 3))]'
+    blocks = "".join(f'resource "terraform_data" "r{number}" {{ {body} }}\n' for number in range(resources))
+    _write(folder / "m", 'variable "name" { type = string }\noutput "name" { value = var.name }\n' + blocks)
+
+
 def findings_with_readers(folder: Path, findings: int) -> None:
     """Puts all findings into one local, so that each fix could affect every reader."""
     resource = 'resource "terraform_data" "keyed" {\n  for_each = toset(["a", "b"])\n}\n'

@@ -1,4 +1,4 @@
-"""The speed of the language server. `typing` and `callers` each yield a table, header first."""
+"""The speed of the language server. `typing`, `large_calls` and `callers` each yield a table, header first."""
 
 from __future__ import annotations
 
@@ -8,12 +8,19 @@ from pathlib import Path
 from statistics import median, quantiles
 from time import perf_counter, sleep
 
+from benchmarks import inputs
 from benchmarks.client import Client
 from benchmarks.versions import Version
 
 _REFERENCE = re.compile(r"[^#]*= .*?\b(var|local)\.\w+")
 _KEYSTROKES = 200
 _COMMENTS = 10
+_ROUNDS = 9
+_ACTION_REQUESTS: dict[str, dict[str, object]] = {
+    "Light bulb": {"triggerKind": 2},
+    "Menu": {"triggerKind": 1},
+    "Fix all": {"triggerKind": 2, "only": ["source.fixAll"]},
+}
 _IDLE_SECONDS = 60  # Long enough that one garbage collection hardly counts.
 
 
@@ -24,6 +31,35 @@ def typing(files: Iterable[Path], versions: Sequence[Version], scale: float) -> 
         for version in versions:
             label = short_name(path) if version is versions[0] else f"The same with {version.name}"
             yield label, f"{lines:,}", *_type_in(path, version, scale)
+
+
+def large_calls(folder: Path, versions: Sequence[Version], scale: float) -> Iterator[Sequence[str]]:
+    """Measures the actions of a splat, directly after an edit in an argument of a module call."""
+    yield "Instances", *_ACTION_REQUESTS, "Findings", "Menu, relative to one instance"
+    counts = 1, 25, 40
+    for count in counts:
+        inputs.large_call(folder / str(count), instances=count, resources=round(100 * scale))
+    for version in versions:
+        by_count = {count: _waits_after_edit(folder / str(count) / "main.tf", version, scale) for count in counts}
+        for count, waits in by_count.items():
+            label = str(count) if version is versions[0] else f"{count} with {version.name}"
+            ratio = waits["Menu"] / by_count[1]["Menu"]
+            yield label, *map(_milliseconds, waits.values()), f"{ratio:.1f}x"
+
+
+def _waits_after_edit(path: Path, version: Version, scale: float) -> dict[str, float]:
+    """Returns the median seconds for each of `_ACTION_REQUESTS`, and for the findings."""
+    splat, _, argument, *_ = path.read_text("utf-8").split("\n")
+    column = argument.index("-")
+    times: dict[str, list[float]] = {name: [] for name in (*_ACTION_REQUESTS, "Findings")}
+    with Client(path, path.parent, version) as client:
+        client.open()
+        for _ in range(max(round(_ROUNDS * scale), 1)):
+            for name, context in _ACTION_REQUESTS.items():
+                client.change(2, column, column, "x")
+                times[name].append(client.code_actions(0, splat.index("*"), context))
+            times["Findings"].append(client.edit(2, column, column, "x"))
+    return {name: median(seconds) for name, seconds in times.items()}
 
 
 def callers(path: Path, root: Path, version: Version, scale: float) -> Iterator[Sequence[str]]:
