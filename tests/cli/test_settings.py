@@ -86,3 +86,31 @@ def test_invalid_settings_may_have_excluded_a_folder_with_valid_ones(splat_ls):
     splat_ls.write({".splat-ls.toml": "exclude = vendor", "vendor/.splat-ls.toml": "", "vendor/a.tf": OLD})
     assert splat_ls("fix").status == 2
     assert splat_ls.read("vendor/a.tf") == OLD
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ("ignore = []", "1: Unknown setting `ignore`."),
+        ("var_files = []", "1: Unknown setting `var_files`. Did you mean `var-files`?"),
+        ("[lint]\nignore = []", "2: Unknown setting `lint.ignore`."),
+        ("rules.map-splat = []", "1: `rules.map-splat` must be error, warning, information, hint or off."),
+    ],
+)
+@pytest.mark.parametrize(("name", "option"), [(".splat-ls.toml", ""), ("ci.toml", "--config ci.toml")])
+def test_an_empty_list_only_gets_a_warning(splat_ls, settings, message, name, option):
+    splat_ls.write({**FILES, name: settings})
+    for command, status in [("check", 1), ("check --baseline old.json", 0), ("fix", 0), ("check --strict", 0)]:
+        ran = splat_ls(f"{command} {option}")
+        assert (ran.status, ran.err) == (status, f"warning: {name}:{message}\n")
+    assert skipped(splat_ls) == []
+    assert os.path.exists("old.json")
+
+
+def test_an_empty_list_does_not_excuse_another_setting(splat_ls):
+    splat_ls.write({**FILES, ".splat-ls.toml": "ignore = []\nskip = ['a.tf']"})
+    ran = splat_ls("fix")
+    assert (ran.status, ran.out) == (2, "Nothing was fixed.\n")
+    assert ran.err == (
+        "warning: .splat-ls.toml:1: Unknown setting `ignore`.\nerror: .splat-ls.toml:2: Unknown setting `skip`.\n"
+    )

@@ -51,6 +51,14 @@ def test_an_unknown_setting_is_named_even_if_it_is_empty(tmp_path: Path) -> None
     assert editor.messages == ["splat-ls: Unknown setting `var_files`. Did you mean `var-files`?"]
 
 
+def test_an_empty_section_gets_no_message(tmp_path: Path) -> None:
+    """Neovim sends `[]` for an empty table."""
+    editor = Editor(tmp_path, options={"splat-ls": []}, settings={"splat-ls": []})
+    editor.tell("workspace/didChangeConfiguration", {"settings": {"splat-ls": []}})
+    editor.open("main.tf", SPLAT)
+    assert editor.messages == []
+
+
 def test_settings_are_merged_by_key(tmp_path: Path) -> None:
     """Null is what VS Code sends for a setting that somebody has removed."""
     options = {"rules": {"legacy-splat": "error", "map-splat": "off"}}

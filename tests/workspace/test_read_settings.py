@@ -25,7 +25,7 @@ CODES = ("legacy-splat", "map-splat")
     ],
 )
 def test_keys_are_nested_or_dotted(given: object, expected: Settings) -> None:
-    assert read_settings(given, CODES) == (expected, {})
+    assert read_settings(given, CODES) == (expected, {}, {})
 
 
 @pytest.mark.parametrize(
@@ -33,8 +33,7 @@ def test_keys_are_nested_or_dotted(given: object, expected: Settings) -> None:
     [
         ({"rules": {"legacy-splt": "off"}}, "Unknown setting `rules.legacy-splt`. Did you mean `rules.legacy-splat`?"),
         ({"exclud": ["a"]}, "Unknown setting `exclud`. Did you mean `exclude`?"),
-        ({"var_files": []}, "Unknown setting `var_files`. Did you mean `var-files`?"),
-        ({"something": {"else": []}}, "Unknown setting `something.else`."),
+        ({"var_files": ["a"]}, "Unknown setting `var_files`. Did you mean `var-files`?"),
         ({"something": {"else": 1}}, "Unknown setting `something.else`."),
         (
             {"rules": {"map-splat": "warn"}},
@@ -46,7 +45,7 @@ def test_keys_are_nested_or_dotted(given: object, expected: Settings) -> None:
     ],
 )
 def test_mistakes_are_named_and_the_rest_counts(given: dict[str, object], message: str) -> None:
-    settings, problems = read_settings({**given, "rules.legacy-splat": "off"}, CODES)
+    settings, problems, _ = read_settings({**given, "rules.legacy-splat": "off"}, CODES)
     assert list(problems.values()) == [message]
     assert settings.rules == {"legacy-splat": Severity.OFF}
 
@@ -64,7 +63,7 @@ map-splat = "none"
 def test_mistakes_in_a_file_have_a_line(tmp_path: Path) -> None:
     path = tmp_path / ".splat-ls.toml"
     path.write_text(TOML)
-    settings, problems = read_settings_file(str(path), CODES)
+    settings, problems, _ = read_settings_file(str(path), CODES)
     assert settings == Settings({"legacy-splat": Severity.OFF}, ("examples/**",))
     assert problems == [f"{path}:6: `rules.map-splat` must be error, warning, information, hint or off."]
 
@@ -72,7 +71,7 @@ def test_mistakes_in_a_file_have_a_line(tmp_path: Path) -> None:
 def test_broken_files_are_reported_and_ignored(tmp_path: Path) -> None:
     path = tmp_path / ".splat-ls.toml"
     path.write_text("exclude = [\n")
-    settings, problems = read_settings_file(str(path), CODES)
+    settings, problems, _ = read_settings_file(str(path), CODES)
     assert settings == Settings()
     assert len(problems) == 1
     assert problems[0].startswith(f"{path}: Invalid TOML: ")
