@@ -131,7 +131,7 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
     # Offer a map of all elements, unless the code suggests a single value, as `"id-${x.id}"` and `[x.id]` do.
     is_element = context.is_in_string or context.is_alone_in_brackets
     if not _has_count(block) and not is_element:
-        by_key = with_keys(context, skipped.collection_code, each_steps)
+        by_key = _by_key(skipped, each_steps)
         for_all.insert(0, manual(by_key) if late else by_key)
     if block is None and _takes_one_element(skipped):
         # A map is usually read by one key that only the author knows, so all elements are only a guess here.
@@ -164,6 +164,13 @@ def with_known_keys(context: NodeContext, code: str, block: Declaration, steps: 
     """Yields a guess for each known key of `block`. `code` refers to the block, and `steps` follows the key."""
     for key in known_keys(context.module, block)[:_MAX_KEYS]:
         yield guess(replace_node(context, f"{code}[{key}]{steps}"), "only this instance")
+
+
+def _by_key(skipped: SkippedKey, steps: str) -> Fix | None:
+    fix = with_keys(skipped.context, skipped.collection_code, steps)
+    # A map of all elements is only a guess in `length`, because `length` would silently count the keys.
+    # For example, `length(local.hosts.ips)` is probably meant to count addresses.
+    return guess(fix, "counts the keys") if skipped.context.consuming_function == "length" else fix
 
 
 def _readings_of_star(skipped: SkippedKey, block: Declaration | None, late: LateSplat) -> Iterator[Fix | None]:

@@ -211,3 +211,34 @@ output "a" { value = local.groups.name }
 #> manual: Use `local.groups.names`
 #> manual: Use `{ for k, o in local.groups : k => o.name }` (keeps the keys)
 #> manual: Use `values(local.groups)[*].name`
+
+### `length` of a list in a map isn't advised to count the keys
+locals {
+  zoned = { a = { name = "a", ips = ["1", "2", "3"] }, b = { name = "b", ips = ["4"] } }
+  count_ips   = length(local.zoned.ips)
+#>                     ^^^^^^^^^^^^^^^ error unknown-attribute: `local.zoned` is a map, so it needs a key before `ips`
+#> guess: Use `{ for k, o in local.zoned : k => o.ips }` (counts the keys)
+#> guess: Use `values(local.zoned)[*].ips` (all elements)
+  count_star  = length((local.zoned.ips[*]))
+#>                      ^^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.zoned` is a map, so it needs a key before `ips`
+#> guess: Use `{ for k, o in local.zoned : k => o.ips[*] }` (counts the keys)
+#> guess: Use `values(local.zoned)[*].ips` (all elements)
+  count_names = length(local.zoned.name)
+#>                     ^^^^^^^^^^^^^^^^ error unknown-attribute: `local.zoned` is a map, so it needs a key before `name`
+#> manual: Use `values(local.zoned)[*].name`
+#> guess: Use `{ for k, o in local.zoned : k => o.name }` (counts the keys)
+  count_block = length(terraform_data.zoned.input.ips)
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.zoned` uses `for_each`, so it needs a key
+#> guess: Use `{ for k, o in terraform_data.zoned : k => o.input.ips }` (counts the keys)
+#> guess: Use `values(terraform_data.zoned)[*].input.ips` (all instances)
+#> guess: Use `terraform_data.zoned["a"].input.ips` (only this instance)
+#> guess: Use `terraform_data.zoned["b"].input.ips` (only this instance)
+  ips_by_key  = local.zoned.ips
+#>              ^^^^^^^^^^^^^^^ error unknown-attribute: `local.zoned` is a map, so it needs a key before `ips`
+#> manual: Use `{ for k, o in local.zoned : k => o.ips }` (keeps the keys)
+#> manual: Use `values(local.zoned)[*].ips`
+}
+resource "terraform_data" "zoned" {
+  for_each = local.zoned
+  input    = each.value
+}
