@@ -125,8 +125,8 @@ def decides_instances(attribute: AttributeContext) -> bool:
     return any(repetition_of(placed) for placed in chain([attribute.placed], affected_attributes(attribute)))
 
 
-def feeds_for_each(attribute: AttributeContext) -> bool:
-    """Returns whether an attribute is a top-level block's `for_each`, or is read by one.
+def for_each_readers(attribute: AttributeContext) -> Iterator[NodeContext]:
+    """Yields the value of each `for_each` that is `attribute` or reads `attribute`, also in `dynamic` blocks.
 
     OpenTofu's `enabled` counts too, because `enabled` also refuses a sensitive value. `count` doesn't.
     The search follows locals and the arguments of module calls.
@@ -138,14 +138,13 @@ def feeds_for_each(attribute: AttributeContext) -> bool:
         if current.identity in seen:
             continue
         seen.add(current.identity)
-        if repetition_of(current.placed) in (Repetition.FOR_EACH, Repetition.ENABLED):
-            return True
-        if current.placed.blocks[0].type == "locals":
+        if current.root.is_for_each or repetition_of(current.placed) is Repetition.ENABLED:
+            yield current.root
+        elif current.placed.blocks[0].type == "locals":
             waiting += [use.attribute for use in readers(current.module, f"local.{current.placed.attribute.name}")]
         elif call := called_name(current.placed):
             waiting += [use.attribute for use in readers_in_child(current)]
             waiting += [use.attribute for use in readers(current.module, f"module.{call}")]
-    return False
 
 
 def iterating_attributes(for_each: PlacedAttribute) -> Iterator[PlacedAttribute]:

@@ -100,7 +100,7 @@ resource "aws_instance" "this" {
   dynamic "ebs_block_device" {
     for_each = var.null_list[*].name
 #>             ^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.null_list` is null
-#> unsafe: Use `coalesce(var.null_list, [])[*].name`
+#> manual: Use `coalesce(var.null_list, [])[*].name`
     iterator = disk
     content { device_name = disk.value }
   }

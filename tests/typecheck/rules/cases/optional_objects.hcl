@@ -77,7 +77,7 @@ resource "aws_s3_bucket" "a" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> manual: Use `var.null_object[*]`
-#> manual: Use `coalesce(var.null_object, {})`
+#> manual: Use `merge(var.null_object, {})`
     content { index_document = each.value.name }
 #>                             ^^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
   }
@@ -174,7 +174,7 @@ resource "aws_autoscaling_group" "a" {
   dynamic "tag" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
-#> unsafe: Use `coalesce(var.null_object, {})`
+#> unsafe: Use `merge(var.null_object, {})`
     content {
       key   = tag.key
       value = tag.value
@@ -211,7 +211,7 @@ resource "aws_autoscaling_group" "a" {
   dynamic "tag" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
-#> unsafe: Use `coalesce(var.null_object, {})`
+#> unsafe: Use `merge(var.null_object, {})`
     content { key = each.key }
 #>                  ^^^^^^^^ error wrong-instance-key: `each.key` only exists in a block with `for_each`
 #> unsafe: Use `tag.key`
@@ -235,7 +235,7 @@ resource "other_thing" "a" {
   dynamic "pool" {
     for_each = var.sizes
 #>             ^^^^^^^^^ warning fails-by-default: Fails when `var.sizes` is null
-#> unsafe: Use `coalesce(var.sizes, {})`
+#> unsafe: Use `merge(var.sizes, {})`
     content {
       name = pool.key
       size = pool.value["default"]
@@ -251,7 +251,7 @@ resource "other_thing" "a" {
   dynamic "record" {
     for_each = var.records
 #>             ^^^^^^^^^^^ warning fails-by-default: Fails when `var.records` is null
-#> unsafe: Use `coalesce(var.records, {})`
+#> unsafe: Use `merge(var.records, {})`
     content { name = record.value.name }
   }
 }
@@ -281,7 +281,7 @@ resource "aws_s3_bucket" "a" {
   dynamic "website" {
     for_each = var.labels
 #>             ^^^^^^^^^^ warning fails-by-default: Fails when `var.labels` is null
-#> unsafe: Use `coalesce(var.labels, {})`
+#> unsafe: Use `merge(var.labels, {})`
     content {
     }
   }
@@ -324,7 +324,7 @@ resource "other_thing" "a" {
     for_each = var.x
 #>             ^^^^^ warning fails-by-default: Fails when `var.x` is null
 #> manual: Use `var.x[*]`
-#> manual: Use `coalesce(var.x, {})`
+#> manual: Use `merge(var.x, {})`
     content {
       max = each.value.max
 #>          ^^^^^^^^^^^^^^ error wrong-instance-key: `each.value` only exists in a block with `for_each`
@@ -338,7 +338,7 @@ resource "other_thing" "a" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> manual: Use `var.null_object[*]`
-#> manual: Use `coalesce(var.null_object, {})`
+#> manual: Use `merge(var.null_object, {})`
     content {
       name = upper(site.value
 #>                      ^^^^^ error syntax-error: A `(` isn't closed, expected `)`
@@ -351,7 +351,7 @@ resource "other_thing" "a" {
     for_each = var.null_object
 #>             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> manual: Use `var.null_object[*]`
-#> manual: Use `coalesce(var.null_object, {})`
+#> manual: Use `merge(var.null_object, {})`
     content {
       name: site.value
 #>    ^^^^^^^^^^^^^^^^ error syntax-error: Expected `name = value` or a block
