@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import (
     AttributeStep,
     Binary,
@@ -23,6 +24,7 @@ from splat_ls.lint.heuristics.instance_keys import has_same_count
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.conversion import Conversion
 from splat_ls.terraform.module.required_version import lacks_one_function
+from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
@@ -104,7 +106,10 @@ def _only(context: NodeContext, condition: Expression, result: Expression) -> Co
     for position, step in enumerate(reference.steps):
         if number_of(step) == 0 and context.source_text[reference.start : step.start] == address:
             steps = equivalent_steps(reference, context.source_text, start=position + 1)
-            return Conversion(f"one({address}[*]{steps})")
+            element = apply_steps(instance_value(context.module, block), reference.steps[position + 1 :], context.scope)
+            # Warn unless the element has no parts, because one sensitive part makes all of `one`'s result sensitive.
+            # For example, the `host` of `one(module.db[*].login)` is sensitive if the `password` is.
+            return Conversion(f"one({address}[*]{steps})", may_add_sensitivity=not element.is_primitive)
     return None
 
 

@@ -65,7 +65,7 @@ def _declared_value(module: Module, declaration: Declaration) -> Value:
             written = _argument_value(module, declaration, "value")
             return fitting_value(declaration, written) or declaration.typed or unknown_value()
         case _:
-            instance = _instance_value(module, declaration)
+            instance = instance_value(module, declaration)
             deciding = _argument_value(module, declaration, declaration.repetition.value)
             return repeated(declaration.repetition, instance, deciding)
 
@@ -80,7 +80,7 @@ def _argument_value(module: Module, declaration: Declaration, name: str) -> Valu
     return inference_of(module, placed).value if placed else unknown_value()
 
 
-def _instance_value(module: Module, declaration: Declaration) -> Value:
+def instance_value(module: Module, declaration: Declaration) -> Value:
     """Returns a value that covers any instance of a resource, data source or module call."""
     if declaration.block.type != "module":
         return resource_instance(declaration, partial(schema_of, module), partial(_argument_value, module, declaration))
@@ -170,7 +170,7 @@ def _scope(module: Module, placed: PlacedAttribute, blocks: BlockScope) -> Scope
         return scope_in_test(module.variant.test_file, placed, partial(look_up, module), partial(value_at, module))
     scope = Scope(partial(look_up, module), blocks.bound)
     if resource := resource_of_self(module, placed):
-        return scope.with_names({"self": _instance_value(module, resource)})
+        return scope.with_names({"self": instance_value(module, resource)})
     return scope
 
 

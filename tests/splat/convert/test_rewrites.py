@@ -31,6 +31,8 @@ locals {
 resource "aws_subnet" "keyed" { for_each = var.zones }
 module "two" { count = 2 }
 resource "aws_subnet" "two" { count = 2 }
+locals { is_on = false }
+resource "aws_subnet" "off" { count = local.is_on ? 1 : 0 }
 resource "aws_subnet" "switch" { count = var.on ? 1 : 0 }
 """
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
@@ -81,6 +83,26 @@ def titles(marked):
         (
             "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].id : null",
             "Convert to `one(aws_subnet.switch[*].id)`",
+        ),
+        (
+            "$0length(terraform_data.switch) > 0 ? (terraform_data.switch[0].input.port) : null",
+            "Convert to `one(terraform_data.switch[*].input.port)`",
+        ),
+        (
+            "$0length(terraform_data.switch) > 0 ? terraform_data.switch[0].input : null",
+            "Convert to `one(terraform_data.switch[*].input)` (may make the result sensitive)",
+        ),
+        (
+            "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0] : null",
+            "Convert to `one(aws_subnet.switch[*])` (may make the result sensitive)",
+        ),
+        (
+            "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].added_next_year : null",
+            "Convert to `one(aws_subnet.switch[*].added_next_year)` (may make the result sensitive)",
+        ),
+        (
+            "$0length(aws_subnet.off) > 0 ? aws_subnet.off[0].id : null",
+            "Convert to `one(aws_subnet.off[*].id)`",
         ),
     ],
 )
