@@ -10,6 +10,7 @@ from splat_ls.base.record import Record, replace
 from splat_ls.base.span import Offset, Span
 from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.lint.failures.describe import describe_catch
+from splat_ls.lint.failures.entry_name import entry_name, instance_name
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.shared_cause import SharedCause, cause_at
 from splat_ls.lint.fixes.fix import Applicability, Candidate, CauseFix, Fix, manual
@@ -313,7 +314,19 @@ def _message(reported: ReportedViolation) -> Message:
         files=tfvars_files(violation.context.module, violation.variables),
         defaults=violation.variables,
         needs_arguments=reported.world is World.PLAN and not violation.variables,
+        entry=_failing_entry(reported),
     )
+
+
+def _failing_entry(reported: ReportedViolation) -> str | None:
+    violation = reported.violation
+    if isinstance(violation.subject, FailureSite):
+        return entry_name(violation.subject)
+    if reported.blamed and reported.blamed.failure.is_in_some_instances:
+        call = reported.blamed.failure.attribute.calls[0]
+        assert call.instance
+        return instance_name(violation.context.attribute.in_plan, call.instance[0], address=f"module.{call.name}")
+    return None
 
 
 def _as_cause(reported: ReportedViolation) -> SharedCause | None:

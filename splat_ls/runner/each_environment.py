@@ -87,6 +87,9 @@ def _merged(
     """
     finding = min(versions.values(), key=lambda version: list(Severity).index(version.severity))
     alike = [name for name, version in versions.items() if _without_sources(version) == _without_sources(finding)]
+    if any(versions[name].parts.entry != finding.parts.entry for name in alike):
+        # Name no entry if the environments fail at different ones, because the message is about all of them.
+        finding = replace(finding, parts=finding.parts.without_entry)
     named_files = {file for version in versions.values() for file in version.parts.files}
     # Name the failing environments in the message if another environment works, or if an environment's own file is to
     # blame. Otherwise, all environments fail for a shared reason, such as a default or a value in terraform.tfvars.
@@ -116,7 +119,7 @@ def _merged(
 
 
 def _without_sources(finding: Finding) -> Message:
-    return replace(finding.parts, files=(), defaults=())
+    return replace(finding.parts.without_entry, files=(), defaults=())
 
 
 def _fixes_in(working: AttributeContext, finding: Finding, rules: Sequence[Rule], depth: Depth) -> tuple[Fix, ...]:

@@ -89,6 +89,12 @@ class Finding(Record):
         return str(self.parts)
 
     @property
+    def without_entries(self) -> Finding:
+        """The finding without the name of a failing entry, which may differ between the modules that share a file."""
+        other_uses = tuple(use.without_entries for use in self.other_uses)
+        return replace(self, parts=self.parts.without_entry, other_uses=other_uses)
+
+    @property
     def location_key(self) -> Span | Offset:
         """A key for the finding's location that stays the same if the code is checked with other values or types."""
         if Topic.LEGACY in self.topics:

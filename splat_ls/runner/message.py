@@ -3,9 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Final
 
 from splat_ls.base.record import Record, replace
 from splat_ls.lint.messages.phrases import as_clause, as_code
+
+_WITH_ENTRY: Final = {
+    "In some instances, ": "In {}, ",
+    "An element ": "{} ",
+    "Each element ": "{} ",
+    "The elements have ": "{} has ",
+    "than there are instances": "than there are instances, so {} fails",
+}
+"""The vague phrases of `describe.py`, and what each becomes if the failing entry has a name."""
 
 
 class Message(Record):
@@ -33,8 +43,14 @@ class Message(Record):
     Outside a plan, it infers the outputs from the types of the child's variables, even if an argument is a literal.
     For example, `module.net.vpc.id` fails if the call passes `create = false`, which makes the output `vpc` null.
     """
+    entry: str | None = None
+    """The name of the first element or instance that fails, if others don't."""
 
     def __str__(self) -> str:
+        for vague, named in _WITH_ENTRY.items():
+            if self.entry and vague in self.reason:
+                reason = self.reason.replace(vague, named.format(self.entry), 1)
+                return str(replace(self.without_entry, reason=reason[0].upper() + reason[1:]))
         source = self._source
         if not self.condition:
             sentence = f"With {source}, {as_clause(self.reason)}" if source else self.reason
@@ -43,10 +59,17 @@ class Message(Record):
             sentence += f" {self.condition}"
             if self.reason:
                 sentence += f": {as_clause(self.reason)}"
-        remarks = [self.catch] if self.catch else []
+        remarks = [f"in {self.entry}"] if self.entry else []
+        if self.catch:
+            remarks.append(self.catch)
         if self.other_files:
             remarks.append(f"it also fails with {_listed(self.other_files)}")
         return f"{sentence} ({'; '.join(remarks)})" if remarks else sentence
+
+    @property
+    def without_entry(self) -> Message:
+        """The message to compare findings by, because a finding stays the same if another entry fails first."""
+        return replace(self, entry=None)
 
     def also_with(self, files: Iterable[str]) -> Message:
         """Returns the message with `files` added to `other_files`.

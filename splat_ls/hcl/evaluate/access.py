@@ -140,7 +140,7 @@ def splat(source: Value, star: Step, steps: Sequence[Step], apply: Apply, state:
             raise EvaluationError("Splat of null value", FailureKind.NULL, source, operand=star)
         result = tuple_value(())
     elif source.is_sequence:
-        result = _splat_of_many(source, steps, apply, state)
+        result = _splat_of_many(source, star, steps, apply, state)
     elif kinds & SEQUENCES or not kinds:
         # The source may or may not be a sequence, so the elements are unknown. Apply the steps anyway, to find failures
         # inside their index expressions.
@@ -167,7 +167,7 @@ def _of_any(element: Value, steps: Sequence[Step], apply: Apply, state: EvalStat
     return attempt.value
 
 
-def _splat_of_many(source: Value, steps: Sequence[Step], apply: Apply, state: EvalState) -> Value | None:
+def _splat_of_many(source: Value, star: Step, steps: Sequence[Step], apply: Apply, state: EvalState) -> Value | None:
     """Evaluates a splat on a sequence. A tuple gives a tuple, and a list or set gives a list."""
     if source.null is not Nullness.NEVER:
         state.mark_may_fail()
@@ -176,7 +176,20 @@ def _splat_of_many(source: Value, steps: Sequence[Step], apply: Apply, state: Ev
     if not isinstance(source.data, tuple) or is_empty_list or state.is_exhausted():
         return _splat_by_type(source, result_kinds, steps, apply, state)
     # Apply the steps to each distinct member only once, because all instances of a block share one `Value` object.
-    results = {member: apply(source.inherited(member), steps) for member in dict.fromkeys(source.data)}
+    results: dict[Value, Value] = {}
+    for position, member in enumerate(source.data):
+        if member in results:
+            continue
+        try:
+            results[member] = apply(source.inherited(member), steps)
+        except EvaluationError as error:
+            # Record the failing element if another element works, so that a message can name it.
+            # Skip a splat that's repeated, as in a loop, because no message names an element there.
+            is_repeated = len(state.visits[id(star)]) > 1
+            others = (partial(apply, source.inherited(other), steps) for other in source.data if other is not member)
+            if not is_repeated and (results or any(map(state.succeeds, others))):
+                error.iterations += ((star, position),)
+            raise
     items = [results[member] for member in source.data]
     return _listed(items) if result_kinds == {Kind.LIST} else tuple_value(items)
 

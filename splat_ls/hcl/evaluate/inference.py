@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from typing import Final
 
@@ -109,16 +108,20 @@ def with_instance_failures(inference: Inference, instances: Sequence[Inference])
     `inference` evaluates the attribute once for all instances together. `instances` has one inference per instance.
     """
     failures = {failure.operation: failure for failure in inference.failures}
-    certain = [failure for instance in instances for failure in instance.failures if failure.is_certain]
-    counts = Counter(failure.operation for failure in certain)
-    for failure in certain:
-        known = failures.get(failure.operation)
+    certain: dict[Hashable, dict[int, Failure]] = {}  # By operation, then by the instance's position.
+    for position, instance in enumerate(instances):
+        for failure in instance.failures:
+            if failure.is_certain:
+                certain.setdefault(failure.operation, {})[position] = failure
+    for operation, by_position in certain.items():
+        known = failures.get(operation)
         if known and known.is_certain:
             continue
-        is_in_all = counts[failure.operation] == len(instances)
-        failures[failure.operation] = (
-            failure if is_in_all else replace(failure, is_uniform=False, is_in_some_instances=True)
-        )
+        # Forget the iterations, because each instance may fail at another member.
+        first = replace(by_position[min(by_position)], iterations=())
+        if len(by_position) < len(instances):
+            first = replace(first, is_uniform=False, failing_instances=tuple(by_position))
+        failures[operation] = first
     return tuple(failures.values())
 
 

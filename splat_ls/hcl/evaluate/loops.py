@@ -85,7 +85,8 @@ def iterate(
         found.is_exact = truth is not None
         if truth:
             found.computed = any_of([computed, truth.computed])
-    for member, exists in loop_members(source, state):
+    for position, (member, exists) in enumerate(loop_members(source, state)):
+        earlier_failures = len(state.failures)
         inner = member_scope(loop, source, member, scope)
         guard = state.guard
         # `is_decided` is true if the body definitely runs for this member, or is definitely skipped.
@@ -106,6 +107,7 @@ def iterate(
         found.is_exact &= is_decided
         if not condition or guard.holds is not Tristate.NO:
             _run(partial(collect, inner), guard, state, is_reached=is_decided)
+        state.add_iteration((loop.source, position if exists else None), first_failure=earlier_failures)
     return found
 
 

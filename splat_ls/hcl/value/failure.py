@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 from enum import Enum, IntEnum
-from typing import Final
+from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.nodes import Expression, Node
@@ -26,6 +26,9 @@ from splat_ls.hcl.value.value import Tristate, Value
 
 CALL_FAILED: Final = "Error in function call"
 INVALID_ARGUMENT: Final = "Invalid function argument"
+
+Iteration: TypeAlias = tuple[Node, int | None]
+"""A loop's source or a splat's star, and the position of the member. The position is None for an arbitrary member."""
 
 
 class FailureKind(Enum):
@@ -84,6 +87,7 @@ class EvaluationError(Exception):
         self.expected = expected
         self.operand = operand
         self.expected_by = expected_by
+        self.iterations: tuple[Iteration, ...] = ()
 
 
 class Failure(Record, eq=False):
@@ -104,12 +108,18 @@ class Failure(Record, eq=False):
     expected_by: ExpectedBy
     is_uniform: bool = True
     """Whether the operation fails in every iteration of a loop, and in every instance of the block."""
-    is_in_some_instances: bool = False
-    """Whether only some instances of the block fail. The message then starts with "In some instances".
+    iterations: tuple[Iteration, ...] = ()
+    """The iterations that fail, innermost first. A splat is only listed if its steps work for another element."""
+    failing_instances: tuple[int, ...] = ()
+    """If only some instances of the block fail, their positions among the instances that were evaluated.
 
     For example, with `for_each = { a = { size = 1 }, b = {} }`, `each.value.size` only fails in the instance `b`.
     That's one of two reasons for `is_uniform` to be false. The other is a loop in which only some iterations fail.
     """
+
+    @property
+    def is_in_some_instances(self) -> bool:
+        return bool(self.failing_instances)
 
     @property
     def operation(self) -> Hashable:

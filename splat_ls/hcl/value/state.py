@@ -19,7 +19,7 @@ from typing import Final, TypeAlias
 
 from splat_ls.base.record import Record, field, replace
 from splat_ls.hcl.syntax.nodes import Binary, Call, Expression, Node
-from splat_ls.hcl.value.failure import EvaluationError, Failure
+from splat_ls.hcl.value.failure import EvaluationError, Failure, Iteration
 from splat_ls.hcl.value.guard import UNGUARDED, Guard, GuardKind
 from splat_ls.hcl.value.placeholder import is_placeholder_in_code
 from splat_ls.hcl.value.scope import Scope
@@ -130,6 +130,15 @@ class EvalState(Record, frozen=False):
         self.guard, self.errors, self.risks = outer
         return attempt
 
+    def succeeds(self, work: Callable[[], Value]) -> bool:
+        """Returns whether `work` gives a value. Nothing of that evaluation is recorded."""
+        outer = self.visits, self.failures, self.steps, self.taints, self.is_truncated
+        self.visits = {}
+        self.failures = []
+        attempt = self.attempt(work, self.guard)
+        self.visits, self.failures, self.steps, self.taints, self.is_truncated = outer
+        return attempt.value is not None
+
     # -------------------------------------------------------------------------------- failures
 
     def fail(self, error: EvaluationError) -> Value:
@@ -170,9 +179,22 @@ class EvalState(Record, frozen=False):
             operand = node.arguments[min(operand, len(node.arguments) - 1)] if isinstance(node, Call) else None
         actual = error.actual or unknown_value()
         failure = Failure(
-            error.kind, error.summary, node, operand or node, actual, error.expected, guard, error.expected_by
+            error.kind,
+            error.summary,
+            node,
+            operand or node,
+            actual,
+            error.expected,
+            guard,
+            error.expected_by,
+            iterations=error.iterations,
         )
         self.failures.append(failure)
+
+    def add_iteration(self, iteration: Iteration, first_failure: int) -> None:
+        """Records that the failures from the index `first_failure` on have happened in `iteration`."""
+        for number, failure in enumerate(self.failures[first_failure:], first_failure):
+            self.failures[number] = replace(failure, iterations=(*failure.iterations, iteration))
 
     def mark_may_fail(self) -> None:
         self.risks += 1

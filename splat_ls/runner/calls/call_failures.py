@@ -30,7 +30,7 @@ from splat_ls.terraform.semantic.context import AttributeContext
 _EVALUATED_BLOCKS: Final = frozenset(
     {"check", "data", "ephemeral", "locals", "module", "output", "resource", "variable"}
 )
-_MAX_CALLS: Final = 25
+MAX_CALLS: Final = 25
 """The most instances of a `module` block to evaluate one by one. Each costs an evaluation of the whole child."""
 
 
@@ -89,6 +89,8 @@ class ChildFailure(Record):
     Such a failure ranks below all others. An argument only gets one finding for similar failures, and users' baselines
     and ignore comments name the rule of that finding. So a failure from a sample mustn't replace another.
     """
+    is_in_some_instances: bool = False
+    """Whether another instance of the outermost call was evaluated, and doesn't have the failure."""
     context: AttributeContext | None = None
     """The attribute with the values of the call. None while the failure is cached.
 
@@ -137,9 +139,9 @@ def failures_in_call(argument: AttributeContext, evidence: Evidence) -> list[Chi
     With `Evidence.CERTAIN`, only pass a call that's known to have an instance.
     A failure is listed twice if it's found both in a sample and outside of one.
     """
-    # Validate a fix without a sample, because each candidate would cost up to `_MAX_CALLS` more evaluations.
+    # Validate a fix without a sample, because each candidate would cost up to `MAX_CALLS` more evaluations.
     large_calls = _LargeCalls.WHOLE if evidence is Evidence.POSSIBLE else _LargeCalls.BOTH
-    return _failures_in_call(argument, evidence, _Budget(_MAX_CALLS, large_calls))
+    return _failures_in_call(argument, evidence, _Budget(MAX_CALLS, large_calls))
 
 
 def _failures_in_call(argument: AttributeContext, evidence: Evidence, budget: _Budget) -> list[ChildFailure]:
@@ -147,15 +149,23 @@ def _failures_in_call(argument: AttributeContext, evidence: Evidence, budget: _B
     if child is None or argument.called is None:
         return []
     found: list[ChildFailure] = []
+    in_instances: list[set[Hashable]] = []
     for call, inner_budget in _evaluations(argument, budget):
         find = partial(_failures, child, call.called_by(argument.module), evidence, inner_budget)
         failures = call.shared(argument.module, (_failures, evidence, inner_budget), find)
         found += [failure.behind(call).with_context(argument.module) for failure in failures]
+        if call.instance:
+            in_instances.append({failure.identity for failure in failures})
     if argument.reach is not Tristate.YES and evidence is not Evidence.POSSIBLE:
         # The call might not have any instances, so none of its failures is certain. Only type errors still matter.
         wrong_types = [failure for failure in found if failure.site.failure.kind.is_about_type]
         found = [replace(failure, is_certain=False) for failure in wrong_types]
-    return _distinct(found)
+
+    def is_in_some(failure: ChildFailure) -> bool:
+        is_in_all = all(failure.identity in identities for identities in in_instances)
+        return bool(failure.attribute.calls[0].instance) and not is_in_all
+
+    return [replace(failure, is_in_some_instances=is_in_some(failure)) for failure in _distinct(found)]
 
 
 def _evaluations(argument: AttributeContext, budget: _Budget) -> Iterator[tuple[CallStep, _Budget]]:

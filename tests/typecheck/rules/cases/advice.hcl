@@ -105,8 +105,8 @@ locals { ranges = ["10.0.0.0/24"] }
 resource "terraform_data" "this" {
   count = 2
   input = [local.ranges[count.index], local.ranges[count.index * 2]]
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `local.ranges` has fewer elements than there are instances
-#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In some instances, `local.ranges` has no `[count.index * 2]`
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `local.ranges` has fewer elements than there are instances, so the instance `[1]` fails
+#>                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the instance `[1]`, `local.ranges` has no `[count.index * 2]`
 }
 
 ### An argument that belongs in a nested block

@@ -44,7 +44,7 @@ resource "other_thing" "a" {
     for_each = [each.value.site]
     content {
       name = site.value.name
-#>           ^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.buckets`, in some instances, `site.value` is null
+#>           ^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.buckets`, in the instance `"logs"`, `site.value` is null
 #> manual: Use `each.value.site[*]` in `for_each`
     }
   }

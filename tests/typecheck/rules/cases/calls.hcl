@@ -193,7 +193,7 @@ module "child" {
   source   = "./child"
   for_each = { a = ["x"], b = [] }
   zones    = each.value
-#>           ^^^^^^^^^^ warning fails-by-default: This makes the module's `output.first` fail: `var.zones` is empty
+#>           ^^^^^^^^^^ warning fails-by-default: This makes the module's `output.first` fail: `var.zones` is empty (in `module.child["b"]`)
 }
 #- child/main.tf
 variable "zones" { type = list(string) }

@@ -16,7 +16,7 @@ locals { a = var.pools.size }
 
 variable "pools" { default = [{ size = 1 }, null] }
 locals { a = var.pools[*].size }
-#>           ^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }, null]`: an element is null
+#>           ^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pools` is `[{ size = 1 }, null]`: `var.pools[1]` is null
 #> manual: Use `[for o in var.pools : o.size if o != null]` (skips some elements)
 
 variable "word" { default = "a" }

@@ -2,28 +2,28 @@
 resource "terraform_data" "this" {
   for_each = { a = { size = 1 }, b = {} }
   input    = each.value.size
-#>           ^^^^^^^^^^^^^^^ error unknown-attribute: In some instances, `each.value` has no `size`
+#>           ^^^^^^^^^^^^^^^ error unknown-attribute: In the instance `"b"`, `each.value` has no `size`
 }
 
 variable "pools" { default = { a = { disk = { size = 1 } }, b = { disk = null } } }
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = each.value.disk.size
-#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in some instances, `each.value.disk` is null
+#>           ^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in the instance `"b"`, `each.value.disk` is null
 }
 
 variable "racks" { default = ["a", "b"] }
 resource "terraform_data" "this" {
   count = 3
   input = var.racks[count.index]
-#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With its default, `var.racks` has fewer elements than there are instances
+#>        ^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: With its default, `var.racks` has fewer elements than there are instances, so the instance `[2]` fails
 }
 
 resource "terraform_data" "port" { for_each = { http = 80 } }
 resource "terraform_data" "this" {
   for_each = toset(["http", "tls"])
   input    = terraform_data.port[each.key].id
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: In some instances, `each.key` isn't a key of `terraform_data.port`
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: In the instance `"tls"`, `each.key` isn't a key of `terraform_data.port`
 }
 
 resource "aws_security_group" "this" {
@@ -81,12 +81,12 @@ variable "pools" {
 resource "terraform_data" "this" {
   for_each = var.pools
   input    = length(each.value.ips)
-#>                  ^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in some instances, `each.value.ips` is null
+#>                  ^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.pools`, in the instance `"a"`, `each.value.ips` is null
 }
 
 ### No fix suits both instances
 resource "terraform_data" "this" {
   for_each = { a = "x", b = ["y"] }
   input    = format("id-%s", each.value)
-#>                           ^^^^^^^^^^ error type-mismatch: In some instances, `format` takes a string, not a list
+#>                           ^^^^^^^^^^ error type-mismatch: In the instance `"b"`, `format` takes a string, not a list
 }

@@ -19,23 +19,23 @@ locals { a = [for host in var.hosts : host.value.region] }
 variable "apps" { default = { web = { port = 80, health = { path = "/" } }, job = { port = 1, health = null } } }
 locals {
   a = [for s in var.apps : s.health.path]
-#>                         ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                         ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 #> manual: Use `[for s in var.apps : s.health.path if s.health != null]` for the whole loop
 }
 
 variable "apps" { default = { web = { port = 80, health = { path = "/" } }, job = { port = 1, health = null } } }
 locals { a = { for s in var.apps : s.health.path => s.port... } }
-#>                                 ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                                 ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 #> manual: Use `{ for s in var.apps : s.health.path => s.port... if s.health != null }` for the whole loop
 
 variable "apps" { default = { web = { port = 80, health = { path = "/" } }, job = { port = 1, health = null } } }
 locals { a = [for s in var.apps : s.health.path if s.port > 0] }
-#>                                ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                                ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 #> manual: Use `[for s in var.apps : s.health.path if s.health != null && s.port > 0]` for the whole loop
 
 variable "apps" { default = { web = { port = 80, health = { path = "/" } }, job = { port = 1, health = null } } }
 locals { a = [for s in var.apps : s.health.path if s.port > 0 || false] }
-#>                                ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                                ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 #> manual: Use `[for s in var.apps : s.health.path if s.health != null && (s.port > 0 || false)]` for the whole loop
 
 ### The filter belongs to the loop whose element has the null
@@ -47,18 +47,18 @@ locals { a = [for s in var.apps : [for n in [1, 2] : s.health.path]] }
 ### A filter doesn't protect the condition itself
 variable "apps" { default = { web = { health = { path = "/" } }, job = { health = null } } }
 locals { a = [for s in var.apps : s if s.health.path != ""] }
-#>                                     ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                                     ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 
 ### A template's loop takes no filter
 variable "apps" { default = { web = { health = { path = "/" } }, job = { health = null } } }
 locals { a = "%{for s in var.apps}${s.health.path}%{endfor}" }
-#>                                  ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null
+#>                                  ^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.apps`, `s.health` is null (in `var.apps["job"]`)
 
 ### The null is in a local
 locals {
   apps = { web = { health = { path = "/" } }, job = { health = null } }
   a    = [for s in local.apps : s.health.path]
-#>                              ^^^^^^^^^^^^^ error type-mismatch: `s.health` is null
+#>                              ^^^^^^^^^^^^^ error type-mismatch: `s.health` is null (in `local.apps["job"]`)
 #> manual: Use `[for s in local.apps : s.health.path if s.health != null]` for the whole loop
 }
 

@@ -16,7 +16,7 @@ locals { a = var.host[*].size }
 #>           ^^^^^^^^^^^^^^^^ warning unknown-attribute: `var.host` has no `size`
 
 locals { a = [for pool in [{ size = 1 }, { name = "a" }] : pool.size] }
-#>                                                         ^^^^^^^^^ error unknown-attribute: An element has no `size`
+#>                                                         ^^^^^^^^^ error unknown-attribute: The element `[1]` has no `size`
 
 locals { a = var.zones["0"] }
 #>           ^^^^^^^^^^^^^^ error missing-splat: `var.zones` is a set, so it has no `["0"]`

@@ -4,7 +4,7 @@ variable "vms" {
   default = [{}, { dns = { zone = "a" } }]
 }
 output "a" { value = var.vms[*].dns.zone }
-#>                   ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.vms`, `dns` is null
+#>                   ^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.vms`, `dns` is null (in `var.vms[0]`)
 #> manual: Use `[for o in var.vms : o.dns.zone if o.dns != null]` (skips some elements)
 
 variable "vms" {
@@ -14,7 +14,7 @@ variable "vms" {
 output "a" { value = join(",", values(var.vms).*.dns.zone) }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
 #> safe: Use `values(var.vms)[*].dns.zone`
-#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.vms`, `dns` is null
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.vms`, `dns` is null (in `var.vms["a"]`)
 #> manual: Use `[for o in values(var.vms) : o.dns.zone if o.dns != null]` (skips some elements)
 
 locals { vms = [{ dns = { records = [{ name = "a" }] } }, { dns = null }] }
@@ -24,13 +24,13 @@ output "a" { value = [for o in [1, 2] : local.vms[*].dns.records[*].name] }
 
 locals { vms = [{ name = "a" }, null] }
 output "a" { value = local.vms[*].name }
-#>                   ^^^^^^^^^^^^^^^^^ error type-mismatch: An element is null
+#>                   ^^^^^^^^^^^^^^^^^ error type-mismatch: `local.vms[1]` is null
 #> manual: Use `[for o in local.vms : o.name if o != null]` (skips some elements)
 
 ### The filter is only a guess where positions matter
 locals { vms = [{ dns = null }, { dns = { zone = "a" } }] }
 output "a" { value = (local.vms[*].dns.zone)[0] }
-#>                    ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `dns` is null
+#>                    ^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `dns` is null (in `local.vms[0]`)
 #> guess: Use `[for o in local.vms : o.dns.zone if o.dns != null]` (skips some elements)
 
 ### There's no filter for a nested splat, a legacy index or a single value
@@ -42,7 +42,7 @@ locals { vms = [{ dns = null }, { dns = { zone = "a" } }] }
 output "a" { value = local.vms.*.dns.zone[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `local.vms[0].dns.zone`
-#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `dns` is null
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `dns` is null (in `local.vms[0]`)
 
 locals { vm = { dns = null } }
 output "a" { value = local.vm[*].dns.zone }
