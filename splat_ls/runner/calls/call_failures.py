@@ -16,6 +16,7 @@ from typing import Final
 
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute, attributes_in
+from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.failure import Failure, FailureKind, Stops
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
@@ -142,6 +143,28 @@ def failures_in_call(argument: AttributeContext, evidence: Evidence) -> list[Chi
     # Validate a fix without a sample, because each candidate would cost up to `MAX_CALLS` more evaluations.
     large_calls = _LargeCalls.WHOLE if evidence is Evidence.POSSIBLE else _LargeCalls.BOTH
     return _failures_in_call(argument, evidence, _Budget(MAX_CALLS, large_calls))
+
+
+def calls_past_limit(tree: Tree, plan: Module, limit: int = MAX_CALLS) -> Iterator[str]:
+    """Yields the name of each call in the file `tree` that's a large call, or that leads to one."""
+    for section in tree.sections:
+        if section.block and section.block.type == "module":
+            sources = [AttributeContext(plan, placed) for placed in section.attributes() if _is_source(placed)]
+            if any(_is_past_limit(source, limit) for source in sources):
+                yield section.block.labels[0]
+
+
+def _is_past_limit(source: AttributeContext, limit: int) -> bool:
+    if source.called is None or not source.is_surely_evaluated:
+        return False
+    for call, budget in _evaluations(source, _Budget(limit, _LargeCalls.BOTH)):
+        if budget.large_calls is not _LargeCalls.BOTH:
+            return True  # Only a large call is split into `WHOLE` and `SAMPLE`.
+        called = call.called_by(source.module)
+        nested = (name for tree in called.files.values() for name in calls_past_limit(tree, called, budget.instances))
+        if call.shared(source.module, (calls_past_limit, budget), partial(any, nested)):
+            return True
+    return False
 
 
 def _failures_in_call(argument: AttributeContext, evidence: Evidence, budget: _Budget) -> list[ChildFailure]:
