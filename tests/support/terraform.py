@@ -59,20 +59,29 @@ def plan_errors(folder: Path) -> list[dict]:
     return errors or _errors(_run(folder, "plan", "-input=false", "-lock=false", "-json"))
 
 
-def outputs(folder: Path) -> dict:
-    """Applies the module in a folder and returns the values of its outputs."""
+def version_of(engine: str) -> str:
+    """Returns the version of an engine's command, such as `0.13.7`."""
+    done = _run(Path.cwd(), "version", "-json", engine=engine)
+    assert not done.returncode, done.stderr[:3000]
+    return json.loads(done.stdout)["terraform_version"]
+
+
+def outputs(folder: Path, *, engine: str | None = None) -> dict:
+    """Applies the module in a folder and returns the values of its outputs. `engine` overrides `binary()`."""
     for command in (["init"], ["apply", "-auto-approve", "-input=false"], ["output", "-json"]):
-        done = _run(folder, *command, "-no-color")
+        done = _run(folder, *command, "-no-color", engine=engine)
         assert not done.returncode, done.stderr[:3000]
     return {name: output["value"] for name, output in json.loads(done.stdout).items()}
 
 
-def json_values(folder: Path, expressions: list[str], files: dict[str, str]) -> dict[str, str | None]:
+def json_values(
+    folder: Path, expressions: list[str], files: dict[str, str], *, engine: str | None = None
+) -> dict[str, str | None]:
     """Returns the JSON of each expression's value in the module `files`, None if it fails."""
     items = "".join(f"try(jsonencode({each}), null),\n" for each in expressions)
     output = f'output "all" {{\n  sensitive = true\n  value = [\n{items}]\n}}\n'  # Sensitive: no diff is printed.
     write(folder, {**files, "outputs.tf": output})
-    return dict(zip(expressions, outputs(folder)["all"], strict=True))
+    return dict(zip(expressions, outputs(folder, engine=engine)["all"], strict=True))
 
 
 def planned_inputs(folder: Path, var_file: str) -> dict:
@@ -139,9 +148,9 @@ def _is_root_only(folder: Path) -> bool:
     return any(folder.glob("*.tfvars")) or any(re.search(r"^(import|provider) ", text, re.MULTILINE) for text in texts)
 
 
-def _run(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+def _run(folder: Path, *arguments: str, engine: str | None = None) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        [binary() or "terraform", *arguments],
+        [engine or binary() or "terraform", *arguments],
         cwd=folder,
         capture_output=True,
         encoding="utf-8",
