@@ -77,7 +77,10 @@ CASES = [
     (TOKEN_LIST, repeated("for_each = length([for t in var.users : t]) > 0 ? { a = 1 } : {}"), COALESCED, False),
     (TOKEN_LIST, repeated('for_each = { for token in var.users : "all" => token... }'), COALESCED, False),
     (TOKEN_LIST, repeated('for_each = { all = concat(var.users, ["a"]) }'), COALESCED, False),
+    (TOKEN_LIST, repeated("for_each = { for t in var.users : nonsensitive(sha1(t)) => t }"), COALESCED, False),
     # These are near misses, where `coalesce` does no harm.
+    (NAMES, repeated("for_each = toset(sort(var.users))"), COALESCED, True),
+    (NAMES, repeated('for_each = setunion(var.users, ["bob"])'), COALESCED, True),
     (NAMES, repeated("for_each = toset(var.users)"), COALESCED, True),
     (NAMES, repeated('for_each = toset(concat(var.users, ["bob"]))'), COALESCED, True),
     (NAMES, repeated("for_each = toset(var.on ? var.users : [])"), COALESCED, True),
