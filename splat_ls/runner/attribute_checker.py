@@ -325,7 +325,7 @@ def _failing_entry(reported: ReportedViolation) -> str | None:
     if reported.blamed and reported.blamed.failure.is_in_some_instances:
         call = reported.blamed.failure.attribute.calls[0]
         assert call.instance
-        return instance_name(violation.context.attribute.in_plan, call.instance[0], address=f"module.{call.name}")
+        return instance_name(violation.context.attribute, call.instance[0], address=f"module.{call.name}")
     return None
 
 

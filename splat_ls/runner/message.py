@@ -15,7 +15,10 @@ _WITH_ENTRY: Final = {
     "The elements have ": "{} has ",
     "than there are instances": "than there are instances, so {} fails",
 }
-"""The vague phrases of `describe.py`, and what each becomes if the failing entry has a name."""
+"""The vague phrases of `describe.py`, and what each becomes if the failing entry has a name.
+
+The capitals matter: in the clause that a call's message quotes from the called module, "an element" is another entry.
+"""
 
 
 class Message(Record):

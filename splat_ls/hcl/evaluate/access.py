@@ -183,11 +183,13 @@ def _splat_of_many(source: Value, star: Step, steps: Sequence[Step], apply: Appl
         try:
             results[member] = apply(source.inherited(member), steps)
         except EvaluationError as error:
+            # Record nothing for a splat that's repeated, as in a loop, because no message names an element there.
+            if len(state.visits[id(star)]) > 1:
+                raise
             # Record the failing element if another element works, so that a message can name it.
-            # Skip a splat that's repeated, as in a loop, because no message names an element there.
-            is_repeated = len(state.visits[id(star)]) > 1
-            others = (partial(apply, source.inherited(other), steps) for other in source.data if other is not member)
-            if not is_repeated and (results or any(map(state.succeeds, others))):
+            _, *later = dict.fromkeys(source.data[position:])
+            others = (partial(apply, source.inherited(other), steps) for other in later)
+            if results or any(map(state.succeeds, others)):
                 error.iterations += ((star, position),)
             raise
     items = [results[member] for member in source.data]

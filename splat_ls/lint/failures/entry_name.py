@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Final
 
 from splat_ls.base.markup import code_span
-from splat_ls.hcl.syntax.nodes import Call, Expression, Traversal, Variable, has_splat, unwrap
+from splat_ls.hcl.syntax.nodes import Call, Expression, Traversal, Tuple, Variable, has_splat, unwrap
 from splat_ls.hcl.value.display import Detail
 from splat_ls.hcl.value.equality import quoted
 from splat_ls.hcl.value.type import Kind
@@ -47,8 +47,14 @@ def instance_name(attribute: AttributeContext, key: InstanceKey, address: str | 
     """Names an instance of the outermost repeated block around `attribute`. `address` is that block's address."""
     repetition = next(repetition_arguments(attribute.module, repeating_blocks(attribute.placed)))
     deciding = AttributeContext(attribute.module, repetition)
+    # Only ask the plan if `key` depends on it, because all text in a plan may count as private.
+    # For example, the key of `{ birch = var.stage }` is public, even if a tfvars file sets `stage`.
+    if all(instance.keys[0] != key for instance in known_instances(attribute.module, attribute.placed)):
+        deciding = deciding.in_plan
     if not may_quote(deciding.inference.value, Detail.KEYS, deciding):
         return None
+    if deciding.inference.value.type.kind is Kind.SET and not isinstance(key, str):
+        return None  # A number in a set would look like an index.
     return _name("element" if repetition.blocks[-1].type == "dynamic" else "instance", key, address)
 
 
@@ -75,7 +81,11 @@ def _member(site: FailureSite, source: Expression, collection: Value, position: 
     # Only put an index after a plain reference, because `x[*].nics[1]` or `on ? a : b[1]` would mean something else.
     is_reference = isinstance(source, Traversal) and isinstance(source.source, Variable) and not has_splat(source)
     reference = site.context.one_line_of(source) if is_reference else None
-    return _name("element", collection.names[position] if collection.names else position, reference)
+    if collection.names:
+        return _name("element", collection.names[position], reference)
+    # Name no position in a computed list, because a reader would look for that position in another list.
+    # For example, the element `[0]` of `slice(local.disks, 1, 3)` is `local.disks[1]`.
+    return _name("element", position, reference) if is_reference or isinstance(source, Tuple) else None
 
 
 def _name(noun: str, key: InstanceKey, reference: str | None) -> str | None:

@@ -33,8 +33,6 @@ EXPRESSIONS = {
     "[for k in keys(local.hosts) : local.hosts[k].size]": '`local.hosts[k]` has no `size` (in `local.hosts["birch"]`)',
     '"%{ for d in local.disks }${d.size}%{ endfor }"': "`local.disks[2]` has no `size`",
     "[for h in merge(local.hosts, {}) : h.size]": 'The element `"birch"` has no `size`',
-    "slice(local.disks, 1, 4)[*].size": "The element `[1]` has no `size`",
-    "[for d in local.disks[*] : d.size]": "The element `[2]` has no `size`",
     "[{ a = 1 }, null][*].a": "The element `[1]` is null",
     '[{ a = 1 }, "x"][*].a': "The element `[1]` is a string, so it has no `a`",
     '[for s in toset(["x", "1"]) : tonumber(s)]': '`s` doesn\'t convert to a number (in the element `"x"`)',
@@ -42,6 +40,8 @@ EXPRESSIONS = {
     "local.disks[*].colour": "An element has no `colour`",
     "[for h in local.hosts : h.colour]": "The elements have no `colour`",
     # The key is in doubt.
+    "slice(local.disks, 1, 4)[*].size": UNNAMED,
+    "[for i in range(1, 4) : local.disks[i].size]": "`local.disks[i]` has no `size`",
     "[for h in toset([{ ips = tolist([1, 2]) }, { ips = tolist([1]) }]) : h.ips[1]]": "`h.ips` has no `[1]`",
     "[for h in local.hosts : [for d in local.disks : d.size]]": UNNAMED,
     "[for h in local.hosts : [for d in local.disks : h.size]]": UNNAMED,
@@ -95,6 +95,10 @@ def test_the_expressions_fail():
         (resource("", dynamic("local.disks", "disk.value.size")), "In the element `[2]`, `disk.value` has no `size`"),
         (call("for_each = local.hosts"), f'{AT_CALL} (in `module.m["birch"]`)'),
         (call("count = 40", 'count.index == 7 ? [] : ["a"]'), f"{AT_CALL} (in `module.m[7]`)"),
+        (
+            resource("", dynamic("toset([0, 2])", "local.disks[disk.key].size")),
+            "In some instances, `local.disks[disk.key]` has no `size`",
+        ),
         # All instances fail, or all that are evaluated.
         (resource("for_each = local.hosts", "input = each.value.colour"), "`each.value` has no `colour`"),
         (
@@ -147,6 +151,12 @@ def test_a_key_from_tfvars_is_not_shown(splat_ls, form, file):
     ran = splat_ls("check")
     assert ran.status == 1
     assert "birch" not in ran.out
+
+
+def test_a_written_key_of_a_call_is_shown_beside_a_value_from_tfvars(splat_ls):
+    code = call("for_each = { alder = [var.ip], birch = [] }", "each.value")
+    splat_ls.write({"main.tf": f'variable "ip" {{}}\n{code}', "m/main.tf": CHILD, "prod.tfvars": 'ip = "a"'})
+    assert '(in `module.m["birch"]`)' in splat_ls("check").out
 
 
 @pytest.mark.parametrize(
