@@ -7,10 +7,12 @@ from cProfile import Profile
 
 import pytest
 
+from splat_ls.rules import RULES
 from splat_ls.runner.calls.call_path import CallStep
 from tests.server.reference_updates import AUTOMATIC, RESOLVING
 from tests.support.editor import Editor, checked, opened
 from tests.support.folders import write
+from tests.support.recorder import Recorder
 
 CHILD = """\
 variable "name" { type = string }
@@ -107,6 +109,30 @@ async def test_an_action_covers_a_legacy_splat_in_an_argument(tmp_path, title, k
     assert file.after(action(file, ".*.output", title, **REQUESTS[kind])) == file.text.replace(".*.", "[*].")
 
 
+async def test_the_rewrites_of_a_line_cover_the_finding_of_a_call(tmp_path):
+    text = CALLER.replace('each.key == "k1" ? [] : ["b"]', "terraform_data.nat[*].id")
+    _, file = await edited(tmp_path, text)
+    assert action(file, "  zones ", "Convert to a `for`", only=["refactor"])
+
+
+async def test_a_line_without_rewrites_does_not_evaluate_the_call(tmp_path):
+    _, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        assert file.actions(file.text.index("new-"), only=["refactor"]) == []
+    assert evaluations(profile) == 0
+
+
+async def test_an_output_is_not_checked_again_after_a_request(tmp_path, monkeypatch):
+    recorder = Recorder()
+    monkeypatch.setattr("splat_ls.server.file.RULES", [*RULES, recorder])
+    editor, file = await edited(tmp_path, CALLER)
+    assert file.actions(0, only=["source.fixAll"])
+    recorder.checked.clear()
+    await checked(editor, file)
+    assert recorder.checked
+    assert not [code for code in recorder.checked if "module.m" in code]
+
+
 async def test_fixing_the_workspace_does_not_evaluate_the_call(tmp_path):
     write(tmp_path, {"main.tf": CALLERS["a mistake in an argument"], "m/main.tf": CHILD})
     editor = Editor(tmp_path)
@@ -126,7 +152,7 @@ async def test_updating_references_covers_an_argument(tmp_path):
 async def test_a_light_bulb_counts_the_references_through_a_local(tmp_path):
     lines = ["all = terraform_data.keyed", "ids = local.all[*].id", "outputs = local.all[*].output", 'name = "old-"']
     text = 'resource "terraform_data" "keyed" { for_each = toset(["a"]) }\nlocals {\n' + "\n".join(lines) + "\n}\n"
-    _, file = await edited(tmp_path, text)
+    _, file = await edited(tmp_path, text + 'module "m" { source = "./m" }\n')
     assert action(file, "[*].id", "Update all references", triggerKind=AUTOMATIC)
 
 
