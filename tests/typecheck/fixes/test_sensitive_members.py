@@ -78,6 +78,7 @@ CASES = [
     (TOKEN_LIST, repeated('for_each = { for token in var.users : "all" => token... }'), COALESCED, False),
     (TOKEN_LIST, repeated('for_each = { all = concat(var.users, ["a"]) }'), COALESCED, False),
     (TOKEN_LIST, repeated("for_each = { for t in var.users : nonsensitive(sha1(t)) => t }"), COALESCED, False),
+    (TOKEN_LIST, repeated("for_each = { for t in var.users : t => 1 if !issensitive(t) }"), COALESCED, False),
     # These are near misses, where `coalesce` does no harm.
     (NAMES, repeated("for_each = toset(sort(var.users))"), COALESCED, True),
     (NAMES, repeated('for_each = setunion(var.users, ["bob"])'), COALESCED, True),
