@@ -155,6 +155,10 @@ async def test_a_light_bulb_counts_the_references_through_a_local(tmp_path):
     _, file = await edited(tmp_path, text + 'module "m" { source = "./m" }\n')
     assert action(file, "[*].id", "Update all references", triggerKind=AUTOMATIC)
 
+    file.replace('["a"]', '["b"]')
+    assert action(file, "for_each", "Update all 2 references")
+    assert action(file, "for_each", "Update all references", triggerKind=AUTOMATIC)
+
 
 @pytest.mark.parametrize("code", ["for_each = toset([for", ".*.id"])
 async def test_a_hover_on_a_part_of_a_call_does_not_evaluate_it(tmp_path, code):
