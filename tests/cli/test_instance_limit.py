@@ -2,7 +2,7 @@
 
 import pytest
 
-SENTENCE = "over 25 module instances, so only some are checked individually."
+SENTENCE = "too many instances to check each one: the limit is 25."
 SIZE = 'variable "size" { default = 1 }\n'
 
 
@@ -33,14 +33,14 @@ def test_the_sentence_changes_no_status(splat_ls, code, is_past_limit):
     splat_ls.write({"main.tf": code})
     ran = splat_ls("check --strict")
     assert (ran.status, ran.err) == (0, "")
-    assert (f"1 module call creates {SENTENCE}" in ran.out) is is_past_limit
+    assert (f"1 module call has {SENTENCE}" in ran.out) is is_past_limit
 
 
 @pytest.mark.parametrize("jobs", [1, 2])
 def test_each_call_counts_once_for_all_environments(splat_ls, jobs):
     splat_ls.write({"main.tf": SIZE + call("var.size") + call(30, name="b")})
     splat_ls.write({"dev.tfvars": "size = 2", "prod.tfvars": "size = 26"})
-    assert f"2 module calls create {SENTENCE}" in splat_ls(f"check --jobs {jobs}").out
+    assert f"2 module calls have {SENTENCE}" in splat_ls(f"check --jobs {jobs}").out
 
 
 def test_a_call_in_a_file_that_is_not_checked_does_not_count(splat_ls):

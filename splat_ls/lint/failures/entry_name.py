@@ -53,9 +53,10 @@ def instance_name(attribute: AttributeContext, key: InstanceKey, address: str | 
         deciding = deciding.in_plan
     if not may_quote(deciding.inference.value, Detail.KEYS, deciding):
         return None
-    if deciding.inference.value.type.kind is Kind.SET and not isinstance(key, str):
-        return None  # A number in a set would look like an index.
-    return _name("element" if repetition.blocks[-1].type == "dynamic" else "instance", key, address)
+    if repetition.blocks[-1].type != "dynamic":
+        return _name("instance", key, address)
+    is_clear = isinstance(key, str) or _has_clear_positions(unwrap(deciding.root.expression), deciding.inference.value)
+    return _name("element", key, reference=None) if is_clear else None
 
 
 def _failing_instance(site: FailureSite) -> str | None:
@@ -79,13 +80,24 @@ def _member(site: FailureSite, source: Expression, collection: Value, position: 
         key = member_key(collection.members[position], position)
         return _name("element", key, reference=None) if isinstance(key, str) else None
     # Only put an index after a plain reference, because `x[*].nics[1]` or `on ? a : b[1]` would mean something else.
-    is_reference = isinstance(source, Traversal) and isinstance(source.source, Variable) and not has_splat(source)
-    reference = site.context.one_line_of(source) if is_reference else None
+    reference = site.context.one_line_of(source) if _is_reference(source) else None
     if collection.names:
         return _name("element", collection.names[position], reference)
-    # Name no position in a computed list, because a reader would look for that position in another list.
+    return _name("element", position, reference) if _has_clear_positions(source, collection) else None
+
+
+def _has_clear_positions(source: Expression, collection: Value) -> bool:
+    """Returns whether a reader can tell which element of `source` a position such as `[0]` means."""
+    # A set has no positions. Among numbers, a position could be taken for an element, as in `for i in [2, 0]`.
+    if collection.type.kind is Kind.SET or collection.each.type.kind is Kind.NUMBER:
+        return False
+    # A computed list doesn't count, because a reader would look for the position in another list.
     # For example, the element `[0]` of `slice(local.disks, 1, 3)` is `local.disks[1]`.
-    return _name("element", position, reference) if is_reference or isinstance(source, Tuple) else None
+    return _is_reference(source) or isinstance(source, Tuple)
+
+
+def _is_reference(source: Expression) -> bool:
+    return isinstance(source, Traversal) and isinstance(source.source, Variable) and not has_splat(source)
 
 
 def _name(noun: str, key: InstanceKey, reference: str | None) -> str | None:

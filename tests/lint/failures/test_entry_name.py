@@ -40,6 +40,7 @@ EXPRESSIONS = {
     "local.disks[*].colour": "An element has no `colour`",
     "[for h in local.hosts : h.colour]": "The elements have no `colour`",
     # The key is in doubt.
+    "[for i in [2, 0] : local.disks[i].size]": "`local.disks[i]` has no `size`",
     "slice(local.disks, 1, 4)[*].size": UNNAMED,
     "[for i in range(1, 4) : local.disks[i].size]": "`local.disks[i]` has no `size`",
     "[for h in toset([{ ips = tolist([1, 2]) }, { ips = tolist([1]) }]) : h.ips[1]]": "`h.ips` has no `[1]`",
@@ -98,6 +99,10 @@ def test_the_expressions_fail():
         (
             resource("", dynamic("toset([0, 2])", "local.disks[disk.key].size")),
             "In some instances, `local.disks[disk.key]` has no `size`",
+        ),
+        (
+            resource("", dynamic("slice(local.disks, 1, 4)", "disk.value.size")),
+            "In some instances, `disk.value` has no `size`",
         ),
         # All instances fail, or all that are evaluated.
         (resource("for_each = local.hosts", "input = each.value.colour"), "`each.value` has no `colour`"),

@@ -552,7 +552,7 @@ locals { a = [for name in ["a", "uk"] : terraform_data.sorted[name].id] }
 #>                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `name` isn't a key of `terraform_data.sorted`
 
 locals { a = [for position in [0, 3] : terraform_data.three[position].id] }
-#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[position]` (in the element `[1]`)
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` has no `[position]`
 
 locals { a = terraform_data.sorted[var.names].id }
 #>                                 ^^^^^^^^^ error type-mismatch: The index must be a string, not a list
