@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, openActions, openHover, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
+import { colored, fixAllInFile, openActions, openHover, runCommand, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -208,13 +208,8 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
 
   const names = ["open", "closed", "other"];
   const code = (name, star) => `locals { ${name} = ["größe 🙂", var.env${star}] }\n`;
-  const run = async (command) => {
-    await page.keyboard.press("F1");
-    await page.keyboard.type(command);
-    await page.locator(".quick-input-list .monaco-list-row", { hasText: command }).first().click();
-  };
   const saveAndCompare = async (star) => {
-    await run("File: Save All Files");
+    await runCommand(page, "File: Save All Files");
     await page.locator(".tab.dirty").first().waitFor({ state: "detached" });
     for (const name of names) {
       assert.equal(readFileSync(path.join(folder, `${name}.tf`), "utf8"), code(name, star));
@@ -230,7 +225,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   // The underline doesn't show that the file has its language, because closed files have findings too.
   await colored(line("open ="), "locals").waitFor();
   await squiggle(page, "info").waitFor();
-  await run("Fix All in Workspace");
+  await runCommand(page, "Fix All in Workspace");
   await allAreEdited();
   await page.locator(".notifications-toasts", { hasText: "files. Save them to keep the changes." }).waitFor();
   await page.screenshot({ path: path.join(pictures, "workspace.png") });
@@ -243,10 +238,8 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await saveAndCompare(".*");
   step("one Undo reverts all files");
 
-  await run("Fix All in File");
-  await line("var.env[*]").waitFor();
-  await run("Fix All in File");
-  await page.locator(".monaco-editor-overlaymessage", { hasText: "There are no safe fixes in this file." }).waitFor();
+  await fixAllInFile(page, line("var.env[*]"));
+  await fixAllInFile(page, page.locator(".monaco-editor-overlaymessage", { hasText: "There are no safe fixes in this file." }));
   await page.screenshot({ path: path.join(pictures, "no-safe-fixes.png"), animations: "disabled" });
   step("fix all in a file, and the message if there's no safe fix");
 });

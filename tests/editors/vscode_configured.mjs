@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { squiggle, step, withWorkbench } from "./workbench.mjs";
+import { fixAllInFile, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
 const scratch = mkdtempSync(path.join(tmpdir(), "splat-ls-configured-"));
@@ -59,8 +59,8 @@ await withWorkbench(setUp, async (page) => {
     await picture(`configured-${name}`);
     await listCommands();
     await command("Fix All in Workspace").waitFor();
-    await command("Fix All in File").click();
-    await line(`var.hosts[*].${attribute}`).waitFor();
+    await page.keyboard.press("Escape");
+    await fixAllInFile(page, line(`var.hosts[*].${attribute}`));
     await squiggle(page, "info").waitFor({ state: "detached" });
     await page.locator("#status\\.editor\\.mode", { hasText: language }).waitFor();
     step(`${name} is checked and fixed, and keeps the language "${language}"`);

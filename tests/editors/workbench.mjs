@@ -1,4 +1,5 @@
 // A real VS Code without a screen: code-server, with its window in Chromium.
+import assert from "node:assert/strict";
 import { execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -152,6 +153,30 @@ export async function openActions(page) {
     await page.keyboard.press("Escape"); // In a menu that has just opened, Ctrl+. would apply the first action.
     await page.keyboard.press("Control+.");
     await menu.waitFor();
+  }
+}
+
+/** Runs a command from the Command Palette. */
+export async function runCommand(page, command) {
+  await page.keyboard.press("F1");
+  await page.keyboard.type(command);
+  await page.locator(".quick-input-list .monaco-list-row", { hasText: command }).first().click();
+}
+
+/**
+ * Runs "Fix All in File", and waits for `outcome`, which locates the fixed code or a message.
+ *
+ * If nothing happens, the command is run once more, because VS Code can drop its answer, as in `openActions`.
+ * For example, VS Code asks for the light bulb 250 ms after the findings change, which can overlap the command.
+ * A dropped answer shows no message, so an unexpected message fails the test without a second try.
+ */
+export async function fixAllInFile(page, outcome) {
+  await runCommand(page, "Fix All in File");
+  if (!(await becomes(outcome, "visible", 10_000))) {
+    assert.deepEqual(await page.locator(".monaco-editor-overlaymessage").allTextContents(), []);
+    console.log('# "Fix All in File" did nothing. Trying once more.');
+    await runCommand(page, "Fix All in File");
+    await outcome.waitFor();
   }
 }
 
