@@ -24,6 +24,10 @@ def repeated(repetition):
     return f'resource "terraform_data" "a" {{\n  {repetition}\n}}\n'
 
 
+def keys_in_local(keys):
+    return f"locals {{ keys = {keys} }}\n" + repeated("for_each = toset(local.keys)")
+
+
 def dynamic(for_each, content="text = jsonencode(part.value)"):
     return f'dynamic "part" {{\n  for_each = {for_each}\n  content {{\n    {content}\n  }}\n}}'
 
@@ -79,7 +83,12 @@ CASES = [
     (TOKEN_LIST, repeated('for_each = { all = concat(var.users, ["a"]) }'), COALESCED, False),
     (TOKEN_LIST, repeated("for_each = { for t in var.users : nonsensitive(sha1(t)) => t }"), COALESCED, False),
     (TOKEN_LIST, repeated("for_each = { for t in var.users : t => 1 if !issensitive(t) }"), COALESCED, False),
+    (TOKEN_LIST, keys_in_local("[for t in var.users : nonsensitive(sha1(t))]"), COALESCED, False),
+    (TOKEN_LIST, keys_in_local("[for t in var.users : t if !issensitive(t)]"), COALESCED, False),
+    (TOKEN_LIST, repeated('for_each = toset([for token in var.users : "on"])'), COALESCED, False),
+    (TOKEN_LIST, repeated('for_each = { for token in var.users : "only" => token }'), COALESCED, False),
     # These are near misses, where `coalesce` does no harm.
+    (NAMES, keys_in_local('[for name in var.users : "user-${name}"]'), COALESCED, True),
     (NAMES, repeated("for_each = toset(sort(var.users))"), COALESCED, True),
     (NAMES, repeated('for_each = setunion(var.users, ["bob"])'), COALESCED, True),
     (NAMES, repeated("for_each = toset(var.users)"), COALESCED, True),
