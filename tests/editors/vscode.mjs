@@ -241,5 +241,6 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await fixAllInFile(page, line("var.env[*]"));
   await fixAllInFile(page, page.locator(".monaco-editor-overlaymessage", { hasText: "There are no safe fixes in this file." }));
   await page.screenshot({ path: path.join(pictures, "no-safe-fixes.png"), animations: "disabled" });
+  assert.ok(await line(code("open", "[*]")).isVisible()); // The second command has changed nothing.
   step("fix all in a file, and the message if there's no safe fix");
 });
