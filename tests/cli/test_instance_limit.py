@@ -2,7 +2,7 @@
 
 import pytest
 
-SENTENCE = "too many instances to check each one: the limit is 25."
+SENTENCE = "too many instances to check each one: the limit is 25, including nested calls."
 SIZE = 'variable "size" { default = 1 }\n'
 
 
