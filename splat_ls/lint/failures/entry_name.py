@@ -47,7 +47,7 @@ def instance_name(attribute: AttributeContext, key: InstanceKey, address: str | 
     """Names an instance of the outermost repeated block around `attribute`. `address` is that block's address."""
     repetition = next(repetition_arguments(attribute.module, repeating_blocks(attribute.placed)))
     deciding = AttributeContext(attribute.module, repetition)
-    # Only ask the plan if `key` depends on it, because all text in a plan may count as private.
+    # Only ask the plan if `key` is unknown without the plan, because all text in a plan may count as private.
     # For example, the key of `{ birch = var.stage }` is public, even if a tfvars file sets `stage`.
     if all(instance.keys[0] != key for instance in known_instances(attribute.module, attribute.placed)):
         deciding = deciding.in_plan
@@ -88,7 +88,8 @@ def _member(site: FailureSite, source: Expression, collection: Value, position: 
 
 def _has_clear_positions(source: Expression, collection: Value) -> bool:
     """Returns whether a reader can tell which element of `source` a position such as `[0]` means."""
-    # A set has no positions. Among numbers, a position could be taken for an element, as in `for i in [2, 0]`.
+    # A set doesn't count, because a set has no positions.
+    # Nor does a list of numbers, because a position could be taken for an element, as in `for i in [2, 0]`.
     if collection.type.kind is Kind.SET or collection.each.type.kind is Kind.NUMBER:
         return False
     # A computed list doesn't count, because a reader would look for the position in another list.
@@ -112,4 +113,5 @@ def _name(noun: str, key: InstanceKey, reference: str | None) -> str | None:
         return None
     if reference and len(reference + written) <= _MAX_NAME:
         return code_span(f"{reference}[{written}]")
-    return f"the {noun} {code_span(written if isinstance(key, str) else f'[{key}]')}"
+    label = written if isinstance(key, str) else f"[{key}]"
+    return f"the {noun} {code_span(label)}"
