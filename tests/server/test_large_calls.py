@@ -1,8 +1,7 @@
-"""Directly after an edit of a module call, code actions don't evaluate the called module, and are still the same."""
+"""Directly after an edit of a module call, code actions don't wait for the call's findings, unless a menu is empty."""
 
 from __future__ import annotations
 
-import re
 from cProfile import Profile
 
 import pytest
@@ -87,13 +86,75 @@ async def test_actions_at_a_splat_do_not_evaluate_the_call(tmp_path, caller, kin
     assert file.actions(cursor, **REQUESTS[kind]) == at_once
 
 
+ARGUMENTS = {
+    "whole": "terraform_data.pair[*].id",
+    "nested": 'concat(terraform_data.pair[*].id, ["x"])',
+    "legacy": "terraform_data.pair.*.id",
+    "ignored": "terraform_data.pair.*.id # splat-ls: ignore",
+    "beside an expected failure": "concat(terraform_data.pair[*].id, try([local.more[5]], []))",
+    "beside a mistake": "concat(terraform_data.pair[*].id,\n  terraform_data.keyed[*].id)",
+}
+
+
 @pytest.mark.parametrize("kind", ["light bulb", "menu"])
-async def test_the_finding_of_a_call_can_be_ignored(tmp_path, kind):
+@pytest.mark.parametrize("argument", ARGUMENTS)
+async def test_actions_in_an_argument_do_not_evaluate_the_call(tmp_path, argument, kind):
+    text = CALLER.replace("concat(terraform_data.pair.*.id, local.more)", ARGUMENTS[argument])
+    editor, file = await edited(tmp_path, text)
+    cursor = file.text.index("*", file.text.index("  ids "))
+    with Profile() as profile:
+        at_once = file.actions(cursor, **REQUESTS[kind])
+    assert [found for found in at_once if found["title"].startswith("Convert to a `for`")]
+    assert evaluations(profile) == 0
+    await checked(editor, file)
+    assert file.actions(cursor, **REQUESTS[kind]) == at_once
+
+
+@pytest.mark.parametrize("kind", ["light bulb", "menu"])
+async def test_a_repair_in_an_argument_is_validated_against_the_called_module(tmp_path, kind):
+    text = CALLER.replace("concat(terraform_data.pair.*.id, local.more)", "terraform_data.keyed[*].id")
+    _, file = await edited(tmp_path, text, CHILD + 'output "a" { value = var.ids["a"] }\n')
+    repair = action(file, "keyed[*]", "Use", **REQUESTS[kind])
+    assert "{ for k, o in terraform_data.keyed : k => o.id }" in file.after(repair)
+
+
+async def test_an_empty_menu_waits_for_the_finding_of_a_call(tmp_path):
     _, file = await edited(tmp_path, CALLER)
     with Profile() as profile:
-        ignore = action(file, '== "k1"', "Ignore", **REQUESTS[kind])
+        ignore = action(file, '== "k1"', "Ignore")
     assert '["b"] # splat-ls: ignore[fails-by-default]' in file.after(ignore)
     assert evaluations(profile) > 0
+
+
+async def test_an_empty_menu_on_another_line_does_not_evaluate_the_call(tmp_path):
+    _, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        assert file.actions(0) == []
+    assert evaluations(profile) == 0
+
+
+async def test_the_menu_of_a_line_with_a_splat_does_not_evaluate_the_call(tmp_path):
+    _, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        assert action(file, "  ids ", "Use")
+    assert evaluations(profile) == 0
+
+
+async def test_a_light_bulb_gets_the_finding_of_a_call_after_the_check(tmp_path):
+    editor, file = await edited(tmp_path, CALLER)
+    with Profile() as profile:
+        assert file.actions(file.text.index('== "k1"'), triggerKind=AUTOMATIC) == []
+    assert evaluations(profile) == 0
+    await checked(editor, file)
+    assert action(file, '== "k1"', "Ignore", triggerKind=AUTOMATIC)
+
+
+async def test_a_new_spelling_is_not_preferred_if_the_argument_makes_the_call_fail(tmp_path):
+    text = CALLER.replace('each.key == "k1" ? [] : ["b"]', "terraform_data.nat.*.id")
+    editor, file = await edited(tmp_path, text)
+    await checked(editor, file)
+    assert action(file, "nat.*", "Ignore `fails-by-default`")
+    assert "isPreferred" not in action(file, "nat.*", "Use")
 
 
 async def test_the_menu_of_a_line_has_the_finding_of_a_call(tmp_path):
@@ -193,14 +254,15 @@ output "legacy" { value = var.hosts.*.id }
 """
 
 
-@pytest.mark.parametrize("comment", ["", " # splat-ls: ignore"])
-async def test_a_cause_in_the_called_module_has_the_same_menus_before_and_after_the_check(tmp_path, comment):
-    text = SHARED_CAUSE.replace('"./m"', f'"./m"{comment}')
-    for word in re.finditer(r"\w+", text):
-        editor, file = await edited(tmp_path, text, WRONG_CHILD)
-        at_once = file.actions(word.start())
-        await checked(editor, file)
-        assert file.actions(word.start()) == at_once
+async def test_a_cause_in_the_called_module_can_be_ignored_at_a_use_before_the_check(tmp_path):
+    editor, file = await edited(tmp_path, SHARED_CAUSE, WRONG_CHILD)
+    file.replace(file.text, file.after(action(file, "module.m.ids", "Ignore")))
+    assert await checked(editor, file) == ["legacy-splat"]
+
+
+async def test_an_ignored_cause_in_the_called_module_has_no_actions_before_the_check(tmp_path):
+    _, file = await edited(tmp_path, SHARED_CAUSE.replace('"./m"', '"./m" # splat-ls: ignore'), WRONG_CHILD)
+    assert file.actions(file.text.index("module.m.ids")) == []
 
 
 async def test_an_ignored_cause_in_the_called_module_does_not_hold_up_another_menu(tmp_path):
