@@ -37,7 +37,7 @@ from splat_ls.lint.fixes.nulls import null_filter_fix
 from splat_ls.lint.fixes.one_element import first_element, one_value_fixes, own_element
 from splat_ls.lint.fixes.replace import current_syntax, replace_node, with_replaced
 from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
-from splat_ls.lint.fixes.strings import string_fixes
+from splat_ls.lint.fixes.strings import guessed_strings, string_fixes
 from splat_ls.lint.heuristics.nesting import (
     holds_list,
     is_nested_by_other_mistake,
@@ -157,6 +157,7 @@ def _list_for_one_value(context: NodeContext, expected: Type) -> Iterator[Fix | 
         if context.value().each.is_sequence:
             code = f"flatten({code})"
         yield from string_fixes(context, code)
+        yield guessed_strings(context, code)
     elif isinstance(context.consumer, Call):
         if not for_all_elements and expected.kinds <= SCALARS:
             yield _call_for_each_element(context)

@@ -19,7 +19,7 @@ from splat_ls.lint.fixes.keep_order import list_fixes
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
-from splat_ls.lint.fixes.strings import string_fixes
+from splat_ls.lint.fixes.strings import guessed_strings, string_fixes
 from splat_ls.lint.heuristics.idioms import is_in_empty_join
 from splat_ls.lint.heuristics.instance_keys import known_keys
 from splat_ls.lint.heuristics.late_index import Likelihood, late_index
@@ -143,6 +143,7 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
         yield first_element(context, skipped.collection_code, steps)
     if block:
         yield from with_known_keys(context, skipped.collection_code, block, steps)
+    yield guessed_strings(context, f"{_as_list(skipped, block)}[*]{each_steps}")
 
 
 def all_elements(skipped: SkippedKey, block: Declaration | None, steps: str) -> Iterator[Fix | None]:

@@ -54,6 +54,7 @@ locals {
 #> unsafe: Use `one(var.tags[*].id)`
 #> manual: Use `join(", ", var.tags[*].id)`
 #> guess: Use `jsonencode(var.tags[*].id)` (as JSON)
+#> guess: Use `formatlist("id-%s", var.tags[*].id)` (one string for each)
   c = upper(var.tags[*].id)
 #>          ^^^^^^^^^^^^^^ information map-splat: `var.tags` is a map, so this splat only reads its key `id`. To get all elements, use `values`
 #>          ^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list

@@ -362,9 +362,11 @@ locals {
   a       = [for zone, hosts in local.by_zone : "${zone}: ${hosts.ip}"]
 #>                                                          ^^^^^^^^ error missing-splat: `hosts` is a list, so it has no `ip`
 #> guess: Use `hosts[0].ip` (only the first)
+#> guess: Use `formatlist("%s: %s", zone, hosts[*].ip)` (one string for each)
   b       = [for zone, hosts in local.singles : "${zone}: ${hosts.ip}"]
 #>                                                          ^^^^^^^^ error missing-splat: `hosts` is a list, so it has no `ip`
 #> unsafe: Use `hosts[0].ip`
+#> guess: Use `formatlist("%s: %s", zone, hosts[*].ip)` (one string for each)
 }
 resource "terraform_data" "zone" {
   for_each = local.by_zone

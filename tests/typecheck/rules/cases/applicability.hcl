@@ -209,6 +209,7 @@ locals { a = "a ${terraform_data.site.id} ${1} ${2} ${3} ${4} ${5} ${6} ${7} ${8
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+#> guess: Use `formatlist(…, values(…)[*].id, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10)` (one string for each)
 
 ### In code that's never evaluated, no failure rules out a candidate
 resource "terraform_data" "this" {
@@ -217,6 +218,7 @@ resource "terraform_data" "this" {
 #>                ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+#> guess: Use `formatlist("ids: %s", values(terraform_data.site)[*].id)` (one string for each)
 }
 
 ### Other readers of a local work today

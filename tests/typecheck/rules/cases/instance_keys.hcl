@@ -39,6 +39,7 @@ locals { a = [for host in var.hosts : "${var.name} of ${var.hosts.name}"] }
 #>                                                      ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name`
 #> unsafe: Use `host.name`
 #> guess: Use `var.hosts[0].name` (only the first)
+#> guess: Use `formatlist("%s of %s", var.name, var.hosts[*].name)` (one string for each)
 
 resource "terraform_data" "port" { for_each = { http = 80 } }
 resource "aws_instance" "this" {
@@ -155,6 +156,7 @@ locals { a = "id-${terraform_data.maybe[*].id}" }
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
 #> manual: Use `join(", ", terraform_data.maybe[*].id)`
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
+#> guess: Use `formatlist("id-%s", terraform_data.maybe[*].id)` (one string for each)
 
 locals { a = try(upper(terraform_data.maybe[*].id), "") }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
@@ -171,6 +173,7 @@ locals { a = "ids: ${terraform_data.site.id}" }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key
 #> manual: Use `join(", ", values(terraform_data.site)[*].id)`
 #> guess: Use `jsonencode(values(terraform_data.site)[*].id)` (as JSON)
+#> guess: Use `formatlist("ids: %s", values(terraform_data.site)[*].id)` (one string for each)
 
 locals { a = [for k in var.names : terraform_data.site.id] }
 #>                                 ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.site` uses `for_each`, so it needs a key

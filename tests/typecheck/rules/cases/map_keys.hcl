@@ -179,6 +179,7 @@ output "b" { value = lookup(local.stages.tags, "Team", "none") }
 #> guess: Use `{ for k, o in local.stages : k => o.tags }` (keeps the keys)
 output "c" { value = "net-${local.stages.name}" }
 #>                          ^^^^^^^^^^^^^^^^^ error unknown-attribute: `local.stages` is a map, so it needs a key before `name`
+#> guess: Use `formatlist("net-%s", values(local.stages)[*].name)` (all elements)
 #> guess: Use `join(", ", values(local.stages)[*].name)` (all elements)
 #> guess: Use `jsonencode(values(local.stages)[*].name)` (as JSON)
 

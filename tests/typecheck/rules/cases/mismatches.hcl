@@ -107,6 +107,7 @@ locals { a = "https://${var.names}" }
 #>                      ^^^^^^^^^ error type-mismatch: Can't insert a list into a string
 #> guess: Use `join(", ", var.names)` (one string for all)
 #> guess: Use `jsonencode(var.names)` (as JSON)
+#> guess: Use `formatlist("https://%s", var.names)` (one string for each)
 
 locals { a = ["${var.names}, ${var.name}"] }
 #>               ^^^^^^^^^ error type-mismatch: Can't insert a list into a string

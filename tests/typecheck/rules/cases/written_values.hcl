@@ -102,6 +102,7 @@ resource "terraform_data" "this" {
 #>               ^^^^^^^^^ warning type-mismatch: With the default of `var.users`, can't insert a list into a string
 #> manual: Use `join(", ", var.users)`
 #> guess: Use `jsonencode(var.users)` (as JSON)
+#> guess: Use `formatlist("for %s", var.users)` (one string for each)
 }
 
 ### An empty string for a number is a placeholder, even in a default that says more
