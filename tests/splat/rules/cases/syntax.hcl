@@ -71,3 +71,90 @@ locals { a = var.servers.*.nics[*].ip }
 #> manual: Use `var.servers[*].nics[*].ip` (for each element)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning missing-splat: With the default of `var.servers`, each element is a list, so it has no `ip`
 #> manual: Use `var.servers[*].nics[*].ip` (for each element)
+
+### A star before a block's name moves after that name
+output "a" { value = aws_instance[*].web.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+#> manual: Use `aws_instance.web[*].id`
+
+output "a" { value = terraform_data.*.three.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `terraform_data.three[*].id`
+
+output "a" { value = terraform_data[*].sorted.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `values(terraform_data.sorted)[*].id`
+
+output "a" { value = terraform_data[*].single.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `terraform_data.single[*].id`
+
+output "a" { value = terraform_data[*].three }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `terraform_data.three[*]`
+
+output "a" { value = terraform_data.*.three.id[0] }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `(terraform_data.three[*].id)[0]`
+
+data "aws_ami" "base" { count = 2 }
+output "a" { value = data.aws_ami[*].base.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `data.aws_ami`, since `*` isn't a wildcard
+#> manual: Use `data.aws_ami.base[*].id`
+output "b" { value = data[*].aws_ami.base.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `data`, since `*` isn't a wildcard
+#> manual: Use `data.aws_ami.base[*].id`
+
+module "net" {
+  source   = "./net"
+  for_each = var.zones
+}
+output "a" { value = module[*].net.id }
+#>                   ^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `module`, since `*` isn't a wildcard
+#> manual: Use `values(module.net)[*].id`
+#- net/main.tf
+output "id" { value = "a" }
+
+### A star isn't moved to another name, or to a name with an index or star
+output "a" { value = terraform_data[*].threes.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+
+output "a" { value = aws_instance[*].web[0].id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+
+output "a" { value = aws_instance[*].web[*].id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+
+### A moved star where one value is needed
+output "a" { value = "http://${aws_instance[*].web.id}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+#>                             ^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+
+### A block's name that's also one of its attributes
+resource "aws_s3_bucket" "bucket" { count = 2 }
+output "a" { value = aws_s3_bucket[*].bucket }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_s3_bucket`, since `*` isn't a wildcard
+#> manual: Use `aws_s3_bucket.bucket[*].bucket`
+#> manual: Use `aws_s3_bucket.bucket[*]`
+output "b" { value = aws_s3_bucket[*].bucket.arn }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_s3_bucket`, since `*` isn't a wildcard
+#> manual: Use `aws_s3_bucket.bucket[*].arn`
+
+resource "terraform_data" "input" { count = 2 }
+output "a" { value = terraform_data[*].input.id }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `terraform_data`, since `*` isn't a wildcard
+#> manual: Use `terraform_data.input[*].id`
+
+module "vpc" {
+  source = "./vpc"
+  count  = 2
+}
+output "a" { value = module[*].vpc.id }
+#>                   ^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `module`, since `*` isn't a wildcard
+#> manual: Use `module.vpc[*].id`
+output "b" { value = module[*].vpc.cidr }
+#>                   ^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `module`, since `*` isn't a wildcard
+#> manual: Use `module.vpc[*].vpc.cidr`
+#- vpc/main.tf
+output "id" { value = "a" }
+output "vpc" { value = { cidr = "10.0.0.0/16" } }
