@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { colored, fixAllInFile, openActions, openHover, runCommand, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
+import { colored, openActions, openHover, runCommand, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures, server] = process.argv.slice(2); // `server` is how the command of the server's process ends.
 const module = path.join(import.meta.dirname, "shop");
@@ -238,8 +238,10 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await saveAndCompare(".*");
   step("one Undo reverts all files");
 
-  await fixAllInFile(page, line("var.env[*]"));
-  await fixAllInFile(page, page.locator(".monaco-editor-overlaymessage", { hasText: "There are no safe fixes in this file." }));
+  await runCommand(page, "Fix All in File");
+  await line("var.env[*]").waitFor();
+  await runCommand(page, "Fix All in File");
+  await page.locator(".notification-toast", { hasText: "There are no safe fixes in this file." }).waitFor();
   await page.screenshot({ path: path.join(pictures, "no-safe-fixes.png"), animations: "disabled" });
   assert.ok(await line(code("open", "[*]")).isVisible()); // The second command has changed nothing.
   step("fix all in a file, and the message if there's no safe fix");

@@ -1,5 +1,4 @@
 // A real VS Code without a screen: code-server, with its window in Chromium.
-import assert from "node:assert/strict";
 import { execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -40,12 +39,13 @@ export const step = (name) => console.log(`ok - ${name} (${Math.round(performanc
  * Unless `isTrusted`, the window opens in Restricted Mode.
  * After an error there's a picture of the window in `pictures`.
  */
-export async function withWorkbench({ vsix, install, module, pictures, settings = {}, machineSettings = {}, window = {}, isTrusted = true }, use) {
+export async function withWorkbench({ vsix, install, module, pictures, settings = {}, machineSettings = {}, keybindings = [], window = {}, isTrusted = true }, use) {
   const home = mkdtempSync(path.join(tmpdir(), "splat-ls-vscode-"));
   const folder = path.join(home, path.basename(module));
   cpSync(module, folder, { recursive: true });
   mkdirSync(path.join(home, "data/User"), { recursive: true });
   writeFileSync(path.join(home, "data/User/settings.json"), JSON.stringify({ ...QUIET, ...settings }));
+  writeFileSync(path.join(home, "data/User/keybindings.json"), JSON.stringify(keybindings));
   mkdirSync(path.join(home, "data/Machine"));
   writeFileSync(path.join(home, "data/Machine/settings.json"), JSON.stringify(machineSettings));
   // Extensions get their PATH from a login shell, not from here.
@@ -161,23 +161,6 @@ export async function runCommand(page, command) {
   await page.keyboard.press("F1");
   await page.keyboard.type(command);
   await page.locator(".quick-input-list .monaco-list-row", { hasText: command }).first().click();
-}
-
-/**
- * Runs "Fix All in File", and waits for `outcome`, which locates the fixed code or a message.
- *
- * If nothing happens, the command is run once more, because VS Code can drop its answer, as in `openActions`.
- * For example, VS Code asks for the light bulb 250 ms after the findings change, which can overlap the command.
- * A dropped answer shows no message, so an unexpected message fails the test without a second try.
- */
-export async function fixAllInFile(page, outcome) {
-  await runCommand(page, "Fix All in File");
-  if (!(await becomes(outcome, "visible", 10_000))) {
-    assert.deepEqual(await page.locator(".monaco-editor-overlaymessage").allTextContents(), []);
-    console.log('# "Fix All in File" did nothing. Trying once more.');
-    await runCommand(page, "Fix All in File");
-    await outcome.waitFor();
-  }
 }
 
 /** Returns whether `locator` reaches `state` within `timeout` milliseconds. */
