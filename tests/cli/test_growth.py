@@ -3,6 +3,8 @@
 import cProfile
 import pstats
 
+import pytest
+
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.cli.patch import patch
 from splat_ls.lint.fixes.fix import Fix, compatible
@@ -36,6 +38,24 @@ def test_building_a_patch():
         return calls_in(lambda: patch("main.tf", block * count, edits))
 
     assert calls_for(40) < 4.5 * calls_for(10)
+
+
+@pytest.mark.parametrize("command", ["check -j1", "fix --diff"])
+def test_all_work_is_linear_in_the_files_of_a_module(splat_ls, command):
+    def calls_for(count):
+        # Use new names for each size, so that no size profits from the expressions that another one has parsed.
+        for name in (f"n{count}_{n}" for n in range(count)):
+            resource = f'resource "terraform_data" "{name}" {{ count = 2 }}\n'
+            output = f'output "{name}" {{ value = terraform_data.{name}.*.id }}\n'
+            splat_ls.write({f"{count}/{name}.tf": resource + output})
+
+        def run():
+            assert splat_ls(f"{command} {count}").status == 1
+
+        return calls_in(run)
+
+    calls_for(1)  # The first run also imports modules and builds the parser.
+    assert calls_for(300) < 11 * calls_for(30)
 
 
 def test_each_file_is_searched_for_read_errors_once(splat_ls):

@@ -87,6 +87,11 @@ class ModuleIndex:
             return self
         return ModuleIndex(trees, self._tool, older=self)
 
+    @cached_property
+    def linted_trees(self) -> Mapping[str, Tree]:
+        """The part of `trees` that's checked. It's built once, because a check may ask for it once for each file."""
+        return {path: tree for path, tree in self.trees.items() if is_linted(path)}
+
     def calls(self) -> Iterator[ModuleCall]:
         """Yields the module calls whose `source` is known, and whose `version` is known or unset, sorted by name."""
         for address in sorted(address for address in self.addresses if address.startswith("module.")):
@@ -137,9 +142,7 @@ class ModuleIndex:
 
     def _search(self, name: str) -> Iterator[Mention]:
         word = re.compile(f"{re.escape(name)}(?!{PART})")
-        for path, tree in self.trees.items():
-            if not is_linted(path):
-                continue
+        for path, tree in self.linted_trees.items():
             section_numbers = {tree.section_at(match.start()) for match in word.finditer(tree.text)}
             for number in sorted(section_numbers):
                 for placed in tree.sections[number].attributes():

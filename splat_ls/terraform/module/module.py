@@ -59,7 +59,6 @@ from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, owner_address, tfvars_address
 from splat_ls.terraform.index.environments import ENVIRONMENTS
-from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.index.module_index import ADDRESSES, mention
 from splat_ls.terraform.index.overrides import is_replaced
 from splat_ls.terraform.index.sources import Files, Sources, presence_dependency
@@ -134,7 +133,7 @@ class Module:
     def files(self) -> Mapping[str, Tree]:
         """The files of the module that are checked, by path."""
         self.record(ANY_EDIT)
-        return {path: tree for path, tree in self.database.sources.index.trees.items() if is_linted(path)}
+        return self.database.sources.index.linted_trees
 
     @property
     def addresses(self) -> AbstractSet[str]:
