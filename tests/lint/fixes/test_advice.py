@@ -144,7 +144,7 @@ def test_left_to_the_author(code, advice):
     ("code", "remarks"),
     [
         (instance("ami = aws_subnet.b[*].id"), ["only the first"]),
-        (local('"https://${var.hosts[*].name}/a"'), ["one string for all", "as JSON"]),
+        (local('"https://${var.hosts[*].name}/a"'), ["one string for all", "as JSON", "one string for each"]),
         (local("var.on ? aws_subnet.b[0].id : aws_subnet.a[*].id"), ["only the first", "both as lists"]),
         (local("alltrue([for host in var.hosts : var.names])"), []),
         (instance("root_block_device = { volume_size = length(var.names) }"), []),
