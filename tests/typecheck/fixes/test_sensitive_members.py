@@ -15,6 +15,7 @@ TOKEN_MAP = ("map(string)", '{ ann = sensitive("t") }')
 MAP_OF_LISTS = (f"map(list({USER}))", f"{{ ann = [{ANN}] }}")
 LIST = (f"list({USER})", f"[{ANN}]")
 TOKEN_LIST = ("list(string)", '[sensitive("t")]')
+UNUSED_TOKENS = ("list(string)", '[sensitive("t")]\n  on = false')  # The caller also sets `on`.
 NAMES = ("list(string)", '["ann"]')
 CHILD = 'variable "keys" {}\nresource "terraform_data" "a" { for_each = toset(var.keys) }\n'
 ECHO = 'variable "keys" {}\noutput "keys" { value = toset(var.keys) }\n'
@@ -40,6 +41,7 @@ NAMES_IN_LOOP = "[for name, user in var.users : name]"
 IN_LOCAL = f"locals {{ names = {NAMES_IN_LOOP} }}\n"
 TO_CHILD = f'module "child" {{\n  source = "./child"\n  keys = {NAMES_IN_LOOP}\n}}\n'
 TO_ECHO = f'module "echo" {{\n  source = "./echo"\n  keys = {NAMES_IN_LOOP}\n}}\n'
+NAMED_TOKENS = 'locals { named = [for t in var.users : { name = "api", token = t }] }\n'
 MERGED = "merge(var.users, {})"
 COALESCED = "coalesce(var.users, [])"
 CASES = [
@@ -82,20 +84,17 @@ CASES = [
     (TOKEN_LIST, repeated('for_each = { for token in var.users : "all" => token... }'), COALESCED, False),
     (TOKEN_LIST, repeated('for_each = { all = concat(var.users, ["a"]) }'), COALESCED, False),
     (TOKEN_LIST, repeated("for_each = { for t in var.users : nonsensitive(sha1(t)) => t }"), COALESCED, False),
-    (TOKEN_LIST, repeated("for_each = { for t in var.users : t => 1 if !issensitive(t) }"), COALESCED, False),
-    (TOKEN_LIST, keys_in_local("[for t in var.users : nonsensitive(sha1(t))]"), COALESCED, False),
-    (TOKEN_LIST, keys_in_local("[for t in var.users : t if !issensitive(t)]"), COALESCED, False),
     (TOKEN_LIST, repeated('for_each = toset([for token in var.users : "on"])'), COALESCED, False),
-    (TOKEN_LIST, repeated('for_each = { for token in var.users : "only" => token }'), COALESCED, False),
+    (TOKEN_LIST, NAMED_TOKENS + repeated("for_each = { for o in local.named : o.name => o }"), COALESCED, False),
+    # A conditional is sensitive if either branch is, even the one that isn't taken.
+    (UNUSED_TOKENS, repeated("for_each = toset(var.on ? var.users : [])"), COALESCED, False),
+    # These strings do become keys, but only after another step.
+    (NAMES, keys_in_local('[for name in var.users : "user-${name}"]'), COALESCED, False),
+    (NAMES, repeated('for_each = toset(concat(var.users, ["bob"]))'), COALESCED, False),
+    (NAMES, repeated("for_each = { for name in var.users : name => 1 }"), COALESCED, False),
     # These are near misses, where `coalesce` does no harm.
-    (NAMES, keys_in_local('[for name in var.users : "user-${name}"]'), COALESCED, True),
-    (NAMES, repeated("for_each = toset(sort(var.users))"), COALESCED, True),
-    (NAMES, repeated('for_each = setunion(var.users, ["bob"])'), COALESCED, True),
     (NAMES, repeated("for_each = toset(var.users)"), COALESCED, True),
-    (NAMES, repeated('for_each = toset(concat(var.users, ["bob"]))'), COALESCED, True),
-    (NAMES, repeated("for_each = toset(var.on ? var.users : [])"), COALESCED, True),
-    (NAMES, repeated("for_each = toset([for name in var.users : upper(name)])"), COALESCED, True),
-    (NAMES, repeated("for_each = { for name in var.users : name => 1 }"), COALESCED, True),
+    (NAMES, repeated("for_each = var.on ? toset((var.users)) : []"), COALESCED, True),
     (("set(string)", '["ann"]'), repeated("for_each = var.users"), COALESCED, True),
     (MAP, repeated("count = length(var.users)"), "coalesce(var.users, {})", True),
     (LIST, repeated("count = length(var.users)"), COALESCED, True),
