@@ -3,28 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Final
 
 from splat_ls.base.record import Record, replace
 from splat_ls.lint.messages.phrases import as_clause, as_code
-
-_WITH_ENTRY: Final = {
-    "In some instances, ": "In {}, ",
-    "An element ": "{} ",
-    "Each element ": "{} ",
-    "The elements have ": "{} has ",
-    "than there are instances": "than there are instances, so {} fails",
-}
-"""The vague phrases of `describe.py`, and what each becomes if the failing entry has a name.
-
-The capitals matter: in the clause that a call's message quotes from the called module, "an element" is another entry.
-"""
+from splat_ls.lint.messages.reason import FramedReason, Reason
 
 
 class Message(Record):
     """A rule provides `reason` and `condition`. Most other fields say where the failing values come from."""
 
-    reason: str
+    reason: Reason
     condition: str = ""
     """The clause after "Fails when", if the failure depends on a condition."""
     catch: str | None = None
@@ -50,13 +38,11 @@ class Message(Record):
     """The name of the first element or instance that fails, if others don't."""
 
     def __str__(self) -> str:
-        for vague, named in _WITH_ENTRY.items():
-            if self.entry and vague in self.reason:
-                reason = self.reason.replace(vague, named.format(self.entry), 1)
-                return str(replace(self.without_entry, reason=reason[0].upper() + reason[1:]))
+        if self.entry and isinstance(self.reason, FramedReason):
+            return str(replace(self.without_entry, reason=self.reason.naming(self.entry)))
         source = self._source
         if not self.condition:
-            sentence = f"With {source}, {as_clause(self.reason)}" if source else self.reason
+            sentence = f"With {source}, {as_clause(self.reason)}" if source else str(self.reason)
         else:
             sentence = f"With {source}, this fails because" if source else "Fails when"
             sentence += f" {self.condition}"
@@ -91,7 +77,7 @@ class Message(Record):
         match [as_code(variable) for variable in self.defaults]:
             case []:
                 return "the arguments of the module" if self.needs_arguments else None
-            case [name] if self.reason.startswith(name):
+            case [name] if str(self.reason).startswith(name):
                 return "its default"  # "With its default, `var.subnets` is a map, not a list"
             case [name]:
                 return f"the default of {name}"

@@ -17,6 +17,7 @@ from splat_ls.lint.failures.plan_failures import deciding_variables
 from splat_ls.lint.failures.shared_cause import SharedCause, cause_in_variables
 from splat_ls.lint.failures.value_policy import is_written
 from splat_ls.lint.messages.phrases import as_clause, as_code
+from splat_ls.lint.messages.reason import Frame, FramedReason, Reason
 from splat_ls.lint.messages.value_source import reads_only_defaults, tfvars_files
 from splat_ls.lint.rule import AbsenceRule, Rule, Violation
 from splat_ls.lint.settings import Severity
@@ -103,7 +104,7 @@ def at_argument(
         variables = [name for name in sorted(variables_read(caller, argument.placed)) if tfvars_files(caller, [name])]
     violation = Violation(
         argument.root,
-        f"{_blame(blamed, argument, reported.rule)}: {as_clause(inner.message or inner.condition)}",
+        _quoting(_blame(blamed, argument, reported.rule), inner.message or inner.condition),
         origin=failure.attribute.code_of(inner.context.node),
         span=argument.root.short_span,
         cause=child_cause,
@@ -111,6 +112,16 @@ def at_argument(
     )
     severity = Severity.ERROR if is_wrong_splat_for_any_input(blamed, argument) else Severity.WARNING
     return ReportedViolation(reported.rule, violation, severity, World.CALL, blamed=blamed)
+
+
+def _quoting(blame: str, inner: Reason) -> Reason:
+    """Returns the sentence for a call, which ends in the child module's sentence `inner`."""
+    sentence = f"{blame}: {as_clause(inner)}"
+    # Only a consequence can name the call's instance, because the other frames are about an entry in the child module.
+    # For example, "an element has no `size`" isn't about `module.web["a"]`.
+    if isinstance(inner, FramedReason) and inner.frame is Frame.CONSEQUENCE:
+        return FramedReason(Frame.CONSEQUENCE, sentence)
+    return sentence
 
 
 def _blame(blamed: BlamedFailure, argument: AttributeContext, rule: Rule) -> str:

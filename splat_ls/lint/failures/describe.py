@@ -37,6 +37,7 @@ from splat_ls.lint.failures.failure_site import FailureSite, SiteKind
 from splat_ls.lint.failures.map_keys import skipped_key
 from splat_ls.lint.heuristics.single_objects import intended_block, is_assigned_block
 from splat_ls.lint.messages.phrases import as_clause, as_code, short_code
+from splat_ls.lint.messages.reason import Frame, FramedReason, Reason
 from splat_ls.lint.messages.redaction import may_quote, place_in_type
 from splat_ls.lint.messages.type_words import (
     a_kind,
@@ -60,12 +61,15 @@ _WRONG_VALUES: Final = {
 }
 
 
-def describe(site: FailureSite) -> str:
+def describe(site: FailureSite) -> Reason:
     """Returns the cause of a failure in one short sentence."""
     if _is_too_short(site):
-        return f"{as_code(_path_before_step(site))} has fewer elements than there are instances"
+        too_short = as_code(_path_before_step(site))
+        return FramedReason(Frame.CONSEQUENCE, f"{too_short} has fewer elements than there are instances")
     sentence = _describe_operation(site)
-    return f"In some instances, {as_clause(sentence)}" if site.failure.is_in_some_instances else sentence
+    if site.failure.is_in_some_instances:
+        return FramedReason(Frame.SOME_INSTANCES, as_clause(sentence))
+    return sentence
 
 
 def _is_too_short(site: FailureSite) -> bool:
@@ -77,7 +81,7 @@ def _is_too_short(site: FailureSite) -> bool:
     return is_own_index and failure.actual.is_sequence
 
 
-def _describe_operation(site: FailureSite) -> str:
+def _describe_operation(site: FailureSite) -> Reason:
     failure = site.failure
     node = failure.node
     # Leave a key that a plan's map lacks to `_describe_step`, because another plan may have that key.
@@ -153,11 +157,7 @@ def _describe_null(site: FailureSite) -> str:
     null = site.context
     if not isinstance(null.node, Keyword):
         operand = as_code(null.one_line_of())
-        # Say "contains null" for `["a", null]`, and "is null" if the whole operand is null.
-        # The operand may be `["a"]` in one instance and null in another, so also look at the value that failed.
-        value = null.value()
-        is_null = not value.members or (site.failure.actual.is_null and value.null is not Nullness.NEVER)
-        return f"{operand} is null" if is_null else f"{operand} contains null"
+        return f"{operand} contains null" if _is_element_null(site) else f"{operand} is null"
     if null.is_in_string:
         return "Can't insert null into a string"
     while isinstance(null.consumer, Conditional) and null.consumer.condition is not null.outer.node:
@@ -167,7 +167,18 @@ def _describe_null(site: FailureSite) -> str:
     return f"{requirement.subject} {requirement.verb.negated} null"
 
 
-def _describe_step(site: FailureSite) -> str:
+def _is_element_null(site: FailureSite) -> bool:
+    """Returns whether an operand fails because one of its elements is null, and not because the operand itself is."""
+    # Ask the failure first, because an operand in a loop may be null for one member and `[null]` for another.
+    # An operation that refuses a null element, such as `join`, records that element without an expected type.
+    if site.failure.actual.is_null and site.failure.expected is None:
+        return True
+    # A collection that's never null also counts, because its elements may be the arguments, as in `max(sizes...)`.
+    value = site.context.value()
+    return value.is_collection and value.null is Nullness.NEVER
+
+
+def _describe_step(site: FailureSite) -> Reason:
     """Returns the sentence for an attribute or index that a value doesn't have."""
     failure = site.failure
     node, at = site.position
@@ -183,18 +194,19 @@ def _describe_step(site: FailureSite) -> str:
     if failure.kind is FailureKind.NULL:
         if path == "null":
             return f"Can't read {step} of null"
-        return f"{subject or 'An element'} is null"
+        return f"{subject} is null" if subject else FramedReason(Frame.AN_ELEMENT, "is null")
     if site.name and (call := _module_call(site)):
         return f"{as_code(call)} has no output {step}"
     if site.kind is SiteKind.SPLAT_INDEX:
         return f"{step} applies to each {subject or 'element'}, not to the list"
     if failure.kind is FailureKind.TYPE:
-        return f"{subject or 'Each element'} is {a_kind(failure.actual.type)}, so it has no {step}"
+        predicate = f"is {a_kind(failure.actual.type)}, so it has no {step}"
+        return f"{subject} {predicate}" if subject else FramedReason(Frame.EACH_ELEMENT, predicate)
     # If only some instances lack an attribute, name the attribute instead of saying "is empty".
     # For example, with `for_each = { a = { size = 1 }, b = {} }`, say that `each.value` has no `size`.
     is_one_of_several = site.name and failure.is_in_some_instances
     if failure.actual.length == 0 and (subject or not site.name) and not is_one_of_several:
-        return f"{subject or 'Each element'} is empty"
+        return f"{subject} is empty" if subject else FramedReason(Frame.EACH_ELEMENT, "is empty")
     if subject and failure.actual.is_map and isinstance(site.step, IndexStep) and not is_scalar(site.step.key):
         key = short_code(site.context.one_line_of(site.step.key))
         return f"{key} isn't a key of {subject}" if key else f"{subject} has no such key"
@@ -210,8 +222,8 @@ def _describe_step(site: FailureSite) -> str:
         return f"{as_code(splat.source_text)} has no {step}"
     is_mixed = splat and any(member.names != failure.actual.names for member in splat.source_value.members)
     if is_mixed or not failure.is_uniform:
-        return f"An element has no {step}"
-    return f"The elements have no {step}"
+        return FramedReason(Frame.AN_ELEMENT, f"has no {step}")
+    return FramedReason(Frame.ELEMENTS_HAVE, f"no {step}")
 
 
 def _module_call(site: FailureSite) -> str | None:

@@ -9,6 +9,7 @@ from splat_ls.base.markup import code_span
 from splat_ls.hcl.syntax.nodes import AttributeStep, Call, For, Object, Parentheses, Traversal, Tuple
 from splat_ls.hcl.syntax.parser import parse_expression
 from splat_ls.hcl.syntax.unparse import one_line
+from splat_ls.lint.messages.reason import Reason
 from splat_ls.lint.messages.shorten import truncated
 from splat_ls.terraform.semantic.context import NodeContext
 
@@ -55,9 +56,10 @@ def attribute_name(context: NodeContext) -> str:
     return as_code(f"local.{name}" if context.placed.blocks[0].type == "locals" else name)
 
 
-def as_clause(sentence: str) -> str:
+def as_clause(sentence: Reason) -> str:
     """Returns a sentence for use inside another one."""
-    return sentence[0].lower() + sentence[1:]
+    text = str(sentence)
+    return text[0].lower() + text[1:]
 
 
 def all_names(names: Sequence[str]) -> str:

@@ -36,6 +36,17 @@ EXPRESSIONS = {
     "[{ a = 1 }, null][*].a": "The element `[1]` is null",
     '[{ a = 1 }, "x"][*].a': "The element `[1]` is a string, so it has no `a`",
     '[for s in toset(["x", "1"]) : tonumber(s)]': '`s` doesn\'t convert to a number (in the element `"x"`)',
+    "[[1], []][*][0]": "The element `[1]` is empty",
+    # A list that contains null isn't null.
+    '[for o in [["a"], ["b", null]] : join(",", o)]': "`o` contains null (in the element `[1]`)",
+    '[for o in [["a"], [null], null] : join(",", o)]': "`o` contains null (in the element `[1]`)",
+    "[for o in [[1], [2, null]] : max(o...)]": "`o` contains null (in the element `[1]`)",
+    '[for o in [["a"], null] : join(",", o)]': "`o` is null (in the element `[1]`)",
+    # Quoted code stays as it is.
+    '[for o in ["a", null] : upper({ "An element " = o }["An element "])]': (
+        '`{ "An element " = o }["An element "]` is null (in the element `[1]`)'
+    ),
+    '[{ "{entry}" = 1 }, { b = 1 }][*]["{entry}"]': "The element `[1]` has no `{entry}`",
     # All elements fail.
     "local.disks[*].colour": "An element has no `colour`",
     "[for h in local.hosts : h.colour]": "The elements have no `colour`",
@@ -120,6 +131,17 @@ def test_the_expressions_fail():
 )
 def test_the_instance_of_a_block(code, message):
     assert messages(code) == [message]
+
+
+def test_a_list_that_is_too_short_names_the_instance_that_fails():
+    too_short = "`var.ips` has fewer elements than there are instances"
+    child = 'variable "ips" { default = ["a"] }\n' + resource("count = 2", "input = var.ips[count.index]")
+    (finding,) = check(child)
+    assert finding.message.endswith(f"{too_short}, so the instance `[1]` fails")
+
+    caller = call('for_each = { long = ["a", "b"], short = ["b"] }', "each.value")
+    (finding,) = check(f"{caller}#- m/main.tf\n{child}")
+    assert finding.message.endswith(f'{too_short}, so `module.m["short"]` fails')
 
 
 FORMS = [
