@@ -73,8 +73,14 @@ def test_a_slip_is_reported_in_any_folder(splat_ls, header, value, message):
         ("var.zone_b", "`var.zone_b` isn't declared: use `var.zone_a`"),
         ("aws_subnet.web-public.id", "`aws_subnet.web-public` isn't declared: use `aws_subnet.public_web`"),
         ("aws_subnet.public_db.id", "`aws_subnet.public_db` isn't declared"),
-        ("aws_iam_policy.arn", "`aws_iam_policy.arn` isn't declared: use `aws_iam_policy.main.arn`"),
-        ("aws_iam_policy.policy.arn", "`aws_iam_policy.policy` isn't declared: use `aws_iam_policy.main`"),
+        (
+            "aws_iam_policy.arn",
+            "`aws_iam_policy.arn` isn't declared: use `aws_iam_policy.main.arn` (the only block of this type)",
+        ),
+        (
+            "aws_iam_policy.policy.arn",
+            "`aws_iam_policy.policy` isn't declared: use `aws_iam_policy.main` (the only block of this type)",
+        ),
         ("[for o in var.hosts : aws_vpc.main.id]", "`aws_vpc.main` isn't declared"),
         ("[for o in var.hosts : acme_network.main.id]", "`acme_network.main` isn't declared"),
         ('"${PATH}:/opt"', "`PATH` isn't declared"),

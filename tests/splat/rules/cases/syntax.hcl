@@ -34,7 +34,7 @@ locals { a = false ? terraform_data.single[*].id : [] }
 resource "other_pool" "this" { for_each = var.sites }
 locals { a = other_pool[*].id }
 #>           ^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `other_pool`, since `*` isn't a wildcard
-#> manual: Use `values(other_pool.this)[*].id`
+#> manual: Use `values(other_pool.this)[*].id` (the only block of this type)
 
 ### Only the first element of a set can be its only one
 locals { a = var.zones.1 }
@@ -134,7 +134,7 @@ output "a" { value = "http://${aws_instance[*].web.id}/" }
 resource "aws_s3_bucket" "bucket" { count = 2 }
 output "a" { value = aws_s3_bucket[*].bucket }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_s3_bucket`, since `*` isn't a wildcard
-#> manual: Use `aws_s3_bucket.bucket[*].bucket`
+#> manual: Use `aws_s3_bucket.bucket[*].bucket` (the only block of this type)
 #> manual: Use `aws_s3_bucket.bucket[*]`
 output "b" { value = aws_s3_bucket[*].bucket.arn }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_s3_bucket`, since `*` isn't a wildcard
@@ -154,7 +154,7 @@ output "a" { value = module[*].vpc.id }
 #> manual: Use `module.vpc[*].id`
 output "b" { value = module[*].vpc.cidr }
 #>                   ^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `module`, since `*` isn't a wildcard
-#> manual: Use `module.vpc[*].vpc.cidr`
+#> manual: Use `module.vpc[*].vpc.cidr` (the only block of this type)
 #- vpc/main.tf
 output "id" { value = "a" }
 output "vpc" { value = { cidr = "10.0.0.0/16" } }
