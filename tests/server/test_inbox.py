@@ -81,3 +81,30 @@ async def test_a_stream_of_requests_does_not_starve_the_check(tmp_path, monkeypa
 
     await asyncio.wait_for(ask_until_checked(), 60)
     assert other.codes == ["legacy-splat"]
+
+
+async def test_a_ready_answer_is_sent_before_the_check_goes_on_even_after_a_long_pause(tmp_path, monkeypatch, recorder):
+    monkeypatch.setattr("splat_ls.server.scheduler._MAX_PAUSE_SECONDS", 0)
+    monkeypatch.setattr("splat_ls.server.scheduler._PROMPT_RESTARTS", 0)
+    monkeypatch.setattr("splat_ls.server.scheduler._FIRST_GRACE_SECONDS", 3600)
+    editor = Editor(tmp_path, message_waits=Event())
+    file = editor.open("a/main.tf", SPLAT)
+    await checked(editor, file)
+    other = editor.open("b/main.tf", LOCALS)
+    while not any(code in LOCALS for code in recorder.checked):  # noqa: ASYNC110 (The check sends no message yet.)
+        await asyncio.sleep(0)
+    checked_before_answer = []
+    editor.on_answer = lambda: checked_before_answer.extend(recorder.checked)
+
+    await editor.answer(request(editor, file, "menu"))
+    assert checked_before_answer[-1] in SPLAT  # The menu itself checks the splat, to get all of its fixes.
+    await checked(editor, other)
+    assert "l29" in recorder.checked[-1]
+
+
+async def test_two_light_bulbs_do_not_wait_for_each_other(tmp_path, monkeypatch):
+    monkeypatch.setattr("splat_ls.server.scheduler._MAX_PAUSE_SECONDS", 3600)
+    editor = Editor(tmp_path, message_waits=Event())
+    files = [editor.open(name, SPLAT) for name in ("a/main.tf", "b/main.tf")]
+    for number in [request(editor, file, "light bulb") for file in files]:
+        assert (await editor.answer(number))["result"]

@@ -7,6 +7,7 @@ import random
 import re
 from functools import partial
 from threading import Event
+from types import SimpleNamespace
 
 import pytest
 
@@ -118,6 +119,22 @@ async def test_only_a_waiting_message_interrupts_a_step(message_waits):
 async def test_a_stream_of_messages_does_not_starve_a_step(message_waits):
     message_waits.set()
     assert await attempts_until_done(message_waits, between_batches=message_waits.set) == 4
+
+
+def test_a_step_that_outlasts_the_first_grace_period_still_finishes(monkeypatch):
+    clock = SimpleNamespace(seconds=0)
+    monkeypatch.setattr("splat_ls.server.scheduler.time", SimpleNamespace(monotonic=lambda: clock.seconds))
+    monkeypatch.setattr("splat_ls.server.scheduler._MAX_PAUSE_SECONDS", 0)
+    message_waits = Event()
+    message_waits.set()
+
+    def step():
+        clock.seconds += 1
+        assert clock.seconds < 100, "The step is starved."
+        checkpoint()
+        return "done"
+
+    assert asyncio.run(Scheduler(Inbox(message_waits)).result_of(step)) == "done"
 
 
 @pytest.mark.usefixtures("message_waits")
