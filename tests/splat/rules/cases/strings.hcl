@@ -168,6 +168,31 @@ output "a" { value = "Hosts:${var.hosts[*].name}" }
 #> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
 #> guess: Use `formatlist("Hosts:%s", var.hosts[*].name)` (one string for each)
 
+output "a" { value = "Hosts in ${var.name}:${var.hosts[*].name}" }
+#>                                           ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", var.hosts[*].name)`
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+#> guess: Use `formatlist("Hosts in %s:%s", var.name, var.hosts[*].name)` (one string for each)
+
+output "a" { value = "Hosts:\n-${var.hosts[*].name}" }
+#>                               ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", var.hosts[*].name)`
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+#> guess: Use `formatlist("Hosts:\n-%s", var.hosts[*].name)` (one string for each)
+
+### Lists that may differ in length aren't advised to be paired
+output "a" { value = "http://${terraform_data.three[*].id}/${terraform_data.maybe[*].id}" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", terraform_data.three[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.three[*].id)` (as JSON)
+#> guess: Use `formatlist("http://%s/%s", …, terraform_data.maybe[*].id)` (one string for each)
+#>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> guess: Use `join(", ", terraform_data.maybe[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
+#> guess: Use `formatlist("http://%s/%s", …, terraform_data.maybe[*].id)` (one string for each)
+
 ### One string for each element comes last if an unknown reader may need one string
 locals { a = "http://${terraform_data.three.id}/" }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
