@@ -125,9 +125,10 @@ output "a" { value = aws_instance[*].web[0].id }
 output "a" { value = aws_instance[*].web[*].id }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
 
-### A moved star where one value is needed
+### Where one value is needed, moving the star is only the first step
 output "a" { value = "http://${aws_instance[*].web.id}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: A name must follow `aws_instance`, since `*` isn't a wildcard
+#> guess: Use `aws_instance.web[*].id` (needs a second fix)
 #>                             ^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 
 ### A block's name that's also one of its attributes
