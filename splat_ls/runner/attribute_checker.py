@@ -102,7 +102,7 @@ def try_check_attribute(
             nonlocal is_truncated
             is_truncated |= attribute.inference.is_truncated
             if request == FOR_MESSAGES:
-                return advised_findings(attribute, rules, settings)
+                return cached_findings(attribute, rules, settings, request)
             # Only a full check asks `_is_truncated_in_plan`, because only the command line shows its warning.
             if request.depth is Depth.FULL:
                 is_truncated |= _is_truncated_in_plan(attribute)
@@ -133,13 +133,15 @@ def _is_truncated_in_plan(attribute: AttributeContext) -> bool:
     return attribute.in_plan.is_surely_evaluated and attribute.in_plan.inference.is_truncated
 
 
-def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], settings: Settings) -> list[Finding]:
-    """Returns the findings of an attribute, with the fixes that their messages need. Diagnostics and hovers share them.
+def cached_findings(
+    attribute: AttributeContext, rules: Sequence[Rule], settings: Settings, request: CheckRequest
+) -> list[Finding]:
+    """Caches `check_attribute`, so that diagnostics and hovers share their findings.
 
     The findings are only cached if the attribute has a failure. Other attributes are quick to check, and a larger cache
     slows down every keystroke.
     """
-    check = partial(check_attribute, rules=rules, settings=settings, request=FOR_MESSAGES)
+    check = partial(check_attribute, rules=rules, settings=settings, request=request)
     # Attributes outside a declaration aren't cached either. They may be in a test file, whose edits don't invalidate
     # the module's cache.
     if not attribute.inference.failures or attribute.owner is None:
@@ -150,7 +152,7 @@ def advised_findings(attribute: AttributeContext, rules: Sequence[Rule], setting
         return [finding.shifted(-fresh.placed.start) for finding in check(fresh)]
 
     severities = frozenset(settings.rules.items())
-    key = advised_findings, severities, settings.off_groups, settings.unselected, settings.level, *rules
+    key = cached_findings, request, severities, settings.off_groups, settings.unselected, settings.level, *rules
     return [finding.shifted(attribute.placed.start) for finding in attribute.cached(key, relative_to_name)]
 
 

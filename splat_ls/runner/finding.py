@@ -27,7 +27,7 @@ class Finding(Record):
 
     - From the section, as `check_attribute` and the other passes return a finding. A `PlacedFinding` adds the start of
       that section.
-    - From the attribute, only inside the caches of `advised_findings` and `uses.py`.
+    - From the attribute, only inside the caches of `cached_findings` and `uses.py`.
     - From the file, after `in_file`. That's what `check_file` returns, and what code actions and reports get.
 
     The exception is `fix_elsewhere`, whose edits always count from the definition of `Fix.local`.

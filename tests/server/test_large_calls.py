@@ -118,6 +118,14 @@ async def test_a_repair_in_an_argument_is_validated_against_the_called_module(tm
     assert "{ for k, o in terraform_data.keyed : k => o.id }" in file.after(repair)
 
 
+@pytest.mark.parametrize("kind", ["light bulb", "menu"])
+async def test_a_splat_beside_a_mistake_in_a_local_does_not_evaluate_the_call(tmp_path, kind):
+    _, file = await edited(tmp_path, CALLER.replace("terraform_data.pair[*].id", ARGUMENTS["beside a mistake"]))
+    with Profile() as profile:
+        assert action(file, "pair[*]", "Convert to a `for`", **REQUESTS[kind])
+    assert evaluations(profile) == 0
+
+
 async def test_an_empty_menu_waits_for_the_finding_of_a_call(tmp_path):
     _, file = await edited(tmp_path, CALLER)
     with Profile() as profile:
