@@ -63,7 +63,7 @@ class Editor:
         self.message_types: list[int] = []
         self.registered: list[str] = []
         self.edits: list[Json] = []
-        self.edit_result: Json = {"applied": True}
+        self.edit_reply: Json = {"result": {"applied": True}}
         self.hint_refreshes = 0
         self.on_answer: Callable[[], None] = lambda: None
         self.held_answers: list[Json] | None = None
@@ -178,7 +178,7 @@ class Editor:
                 self._send({"id": message["id"], "result": None})
             case "workspace/applyEdit":
                 self.edits.append(params["edit"])
-                self._send({"id": message["id"], "result": self.edit_result})
+                self._send({"id": message["id"], **self.edit_reply})
             case "workspace/inlayHint/refresh":
                 self.hint_refreshes += 1
                 self._send({"id": message["id"], "result": None})
