@@ -61,7 +61,7 @@ await withWorkbench({ vsix, module, pictures, settings, keybindings }, async (pa
   write("old.tf", OLD);
   await waitForWatcher(page, folder);
   await press("F6");
-  await expectMessage("no Terraform or OpenTofu file is active", "no-file");
+  await expectMessage("Open a Terraform or OpenTofu file", "no-file");
   step("the message without a file");
 
   await openFile();
@@ -97,7 +97,7 @@ await withWorkbench({ vsix, module, pictures, settings, keybindings }, async (pa
 
   await runCommand(page, "File: Set Active Editor Read-only in Session");
   await press("F6");
-  await expectMessage("the file is read-only", "read-only");
+  await expectMessage("The file is read-only", "read-only");
   step("the message about a read-only file");
 
   write(".vscode/settings.json", JSON.stringify({ "splatLs.path": ["/opt/splat-ls"] }));

@@ -17,15 +17,15 @@ export async function fixAllInFile(client: LanguageClient, editor: vscode.TextEd
   // Compare the versions here, because `asWorkspaceEdit` drops the version that the server has sent.
   // VS Code itself refuses the edits if the file changes after this check.
   if (document.version !== version) {
-    warn('Nothing was fixed, because the file has changed. Run "Fix All in File" again.');
+    warn("Nothing was fixed, because the file has changed. Try again.");
   } else if (!vscode.window.visibleTextEditors.includes(editor)) {
-    warn("Nothing was fixed, because you left the file before its fixes were ready.");
+    warn("Nothing was fixed, because you left the file too soon.");
   } else if (action?.disabled) {
     warn(`Nothing was fixed. ${action.disabled.reason}.`);
   } else if (!edit) {
     void vscode.window.showInformationMessage("There are no safe fixes in this file. Try a finding's quick fixes.");
   } else if (!(await applyEdits(editor, edit.get(document.uri)))) {
-    warn("Nothing was fixed, because the file is read-only or has just changed.");
+    warn("Nothing was fixed. The file is read-only or has just changed.");
   }
 }
 
