@@ -193,6 +193,15 @@ output "a" { value = "http://${terraform_data.three[*].id}/${terraform_data.mayb
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
 #> guess: Use `formatlist("http://%s/%s", …, terraform_data.maybe[*].id)` (one string for each)
 
+output "a" { value = "/${var.teams[*].name}/${var.teams[*].users}" }
+#>                       ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", var.teams[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.teams[*].name)` (as JSON)
+#>                                            ^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", flatten(var.teams[*].users))` (one string for all)
+#> guess: Use `jsonencode(flatten(var.teams[*].users))` (as JSON)
+#> guess: Use `formatlist("/%s/%s", var.teams[*].name, flatten(var.teams[*].users))` (one string for each)
+
 ### One string for each element comes last if an unknown reader may need one string
 locals { a = "http://${terraform_data.three.id}/" }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index
