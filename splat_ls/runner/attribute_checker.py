@@ -136,7 +136,7 @@ def _is_truncated_in_plan(attribute: AttributeContext) -> bool:
 def cached_findings(
     attribute: AttributeContext, rules: Sequence[Rule], settings: Settings, request: CheckRequest
 ) -> list[Finding]:
-    """Caches `check_attribute`, so that diagnostics and hovers share their findings.
+    """Caches `check_attribute` for each `request`. For example, a hover reuses the findings of the diagnostics.
 
     The findings are only cached if the attribute has a failure. Other attributes are quick to check, and a larger cache
     slows down every keystroke.

@@ -126,6 +126,14 @@ async def test_a_splat_beside_a_mistake_in_a_local_does_not_evaluate_the_call(tm
     assert evaluations(profile) == 0
 
 
+async def test_refusing_a_rewrite_does_not_evaluate_the_call(tmp_path):
+    text = CALLER.replace("terraform_data.pair[*].id", "[terraform_data.pair]")
+    _, file = await edited(tmp_path, text.replace("concat(terraform_data.pair.*.id, local.more)", "local.more[*].id"))
+    with Profile() as profile:
+        assert file.actions(file.text.index("more[*]"), only=["refactor"]) == []
+    assert evaluations(profile) == 0
+
+
 async def test_an_empty_menu_waits_for_the_finding_of_a_call(tmp_path):
     _, file = await edited(tmp_path, CALLER)
     with Profile() as profile:
