@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { fixAllInFile, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { runCommand, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
 const scratch = mkdtempSync(path.join(tmpdir(), "splat-ls-configured-"));
@@ -60,7 +60,8 @@ await withWorkbench(setUp, async (page) => {
     await listCommands();
     await command("Fix All in Workspace").waitFor();
     await page.keyboard.press("Escape");
-    await fixAllInFile(page, line(`var.hosts[*].${attribute}`));
+    await runCommand(page, "Fix All in File");
+    await line(`var.hosts[*].${attribute}`).waitFor();
     await squiggle(page, "info").waitFor({ state: "detached" });
     await page.locator("#status\\.editor\\.mode", { hasText: language }).waitFor();
     step(`${name} is checked and fixed, and keeps the language "${language}"`);
