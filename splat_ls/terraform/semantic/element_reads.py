@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.nodes import Call, Step, Traversal, literal_text, step_name
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.readers import iterator_uses, variable_uses
+from splat_ls.terraform.semantic.readers import iterator_uses, key_steps, variable_uses
 
 
 class ElementRead(Record):
@@ -27,6 +27,15 @@ def element_reads(source: NodeContext) -> Iterator[ElementRead]:
             yield from _read_by_consumer(use)
     elif source.is_dynamic_for_each:
         yield from iterator_reads(source)
+
+
+def only_reads_attributes(source: NodeContext) -> bool:
+    """Returns whether `element_reads` covers every use of the element. A use of the key doesn't count."""
+    if loop := source.consuming_loop:
+        use_count = len(list(variable_uses(source.outer.parent, loop.value_name)))
+    else:
+        use_count = len(list(iterator_uses(source))) - len(list(key_steps(source)))
+    return use_count == len(list(element_reads(source)))
 
 
 def iterator_reads(for_each: NodeContext) -> Iterator[ElementRead]:

@@ -14,16 +14,19 @@ from splat_ls.hcl.syntax.nodes import (
     step_name,
 )
 from splat_ls.hcl.syntax.unparse import equivalent_steps
+from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Provenance
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.failures.map_keys import skipped_key
-from splat_ls.lint.fixes.fix import Fix, as_unsafe, guess
+from splat_ls.lint.fixes.fix import CauseFix, Fix, as_unsafe, guess
 from splat_ls.lint.fixes.indexes import movable_indexes, move_one_index
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
-from splat_ls.terraform.semantic.splats import Splat
+from splat_ls.terraform.semantic.element_reads import element_reads, only_reads_attributes
+from splat_ls.terraform.semantic.splat_site import SplatRole, element
+from splat_ls.terraform.semantic.splats import Splat, plain_splat
 
 
 def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
@@ -73,6 +76,43 @@ def unknown_attribute_fixes(site: FailureSite) -> Iterator[Fix | None]:
     # For example, `local.lists.name` means `local.lists.names`, even if each element has a `name`.
     if skipped:
         yield from map_key_fixes(skipped)
+
+
+def loop_source_fixes(site: FailureSite) -> Iterator[CauseFix]:
+    """Yields the fix that makes a loop or `dynamic` block iterate over whole elements, instead of one attribute.
+
+    For example, `[for w in x[*].id : w.id]` becomes `[for w in x : w.id]`.
+    """
+    iteration = binding_iteration(site.context)
+    if iteration is None:
+        return
+    source = iteration.source.unwrapped
+    splat = plain_splat(source)
+    if splat is None or splat.role not in (SplatRole.LIST, SplatRole.SINGLE):
+        return
+    # Give up after several steps, because the attribute may belong to any of them.
+    # For example, in `[for s in x[*].nic.ip : s.zone]`, `zone` may be an attribute of `nic`.
+    if len(splat.site.each_steps) != 1:
+        return
+    reads = list(element_reads(source))
+    if not any(read.step is site.step for read in reads):
+        return
+
+    # Each use of the element has to fail today, because the fix would change the value of a use that works.
+    # For example, `[for d in x[*].name : [d, d.size]]` needs `d` to be a name.
+    old_element = source.value().each
+    if not only_reads_attributes(source) or any(old_element.member(read.name) for read in reads):
+        return
+    new_element = element(splat.source_value, splat.role)
+    if not all(read.name in attribute_names(new_element) for read in reads):
+        return
+
+    # A set or a single object keeps its star, so that the loop still gets a list.
+    # Without the star, a set would have no positions, and an object would be iterated by attribute.
+    if splat.source_value.type.kind in (Kind.LIST, Kind.TUPLE):
+        yield CauseFix(source, replace_node(source, splat.source_code))
+    else:
+        yield CauseFix(source, replace_node(source, f"{splat.source_code}[*]"))
 
 
 def _with_value(site: FailureSite) -> Fix | None:
