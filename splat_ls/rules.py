@@ -15,6 +15,7 @@ from splat_ls.splat.rules.map_splat import MapSplat
 from splat_ls.splat.rules.missing_splat import MissingSplat
 from splat_ls.splat.rules.nullable_list_splat import NullableListSplat
 from splat_ls.splat.rules.prefer_splat import PreferSplat
+from splat_ls.splat.rules.quoted_splat import QuotedSplat
 from splat_ls.splat.rules.single_value_splat import SingleValueSplat
 from splat_ls.splat.rules.splat_in_string import SplatInString
 from splat_ls.splat.rules.splat_index import SplatIndex
@@ -44,6 +45,7 @@ RULES: Final[tuple[Rule, ...]] = (
     PreferSplat(),
     BracketedSplat(),
     SplatInString(),
+    QuotedSplat(),
     ForEachList(),
     ForEachUnknown(),
     CountUnknown(),

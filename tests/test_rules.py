@@ -8,7 +8,16 @@ from inspect import cleandoc
 import pytest
 
 from splat_ls.hcl.syntax.nodes import Traversal
-from splat_ls.lint.rule import ExpressionRule, LatentRule, NameRule, Rule, StaticRule, SyntaxRule, TfvarsRule
+from splat_ls.lint.rule import (
+    ExpressionRule,
+    LatentRule,
+    NameRule,
+    Rule,
+    StaticRule,
+    StringRule,
+    SyntaxRule,
+    TfvarsRule,
+)
 from splat_ls.rules import RULES
 from splat_ls.terraform.index.declaration import declarations
 from splat_ls.terraform.semantic.context import AttributeContext
@@ -53,7 +62,7 @@ def test_examples_parse_and_declare_each_name_once(rule: Rule) -> None:
 def test_a_hook_needs_the_base_class_that_gets_it_called(rule: Rule) -> None:
     bases = {
         "check_shapes": ExpressionRule,
-        "check": ExpressionRule | LatentRule,
+        "check": ExpressionRule | LatentRule | StringRule,
         "explain": ExpressionRule,
         "check_tfvars": TfvarsRule,
         "check_names": NameRule,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from splat_ls.lint.failures.failure_site import FailureSite, failure_sites
 from splat_ls.lint.fixes.fix import Fix
-from splat_ls.lint.rule import Violation
+from splat_ls.lint.rule import PartialFix, Violation
 from splat_ls.rules import RULES
 from splat_ls.runner.fix_validation.validate_fix import valid_fixes
 from splat_ls.splat.convert.conversion import Refusal, rewrite
@@ -49,6 +49,6 @@ def loop_fix(site: FailureSite) -> Fix | None:
     candidate = rewrite(context, loop_for_mixed_results(context, splat_loop(context)))
     if isinstance(candidate, Refusal):
         return None
-    violation = Violation(site, "", fixes=[candidate], offers_partial_fix=True)
+    violation = Violation(site, "", fixes=[candidate], partial_fix=PartialFix.IF_WORKING)
     (fixes,) = valid_fixes(site.attribute, [violation], RULES)
     return next(iter(fixes), None)

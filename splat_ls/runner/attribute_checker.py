@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Final
 
@@ -16,7 +16,7 @@ from splat_ls.lint.failures.shared_cause import SharedCause, cause_at
 from splat_ls.lint.fixes.fix import Applicability, Candidate, CauseFix, Fix, manual
 from splat_ls.lint.messages.redaction import may_write
 from splat_ls.lint.messages.value_source import tfvars_files, tfvars_values
-from splat_ls.lint.rule import LatentRule, Rule, Topic, Violation
+from splat_ls.lint.rule import LatentRule, Rule, StringRule, Topic, Violation
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.runner.calls.call_violations import call_violations
 from splat_ls.runner.each_environment import in_each_environment
@@ -26,7 +26,7 @@ from splat_ls.runner.former_codes import with_former_codes
 from splat_ls.runner.legacy_violations import one_per_traversal
 from splat_ls.runner.message import Message
 from splat_ls.runner.reported import ReportedViolation
-from splat_ls.runner.violations import latent_violations, violations
+from splat_ls.runner.violations import separate_violations, violations
 from splat_ls.terraform.index.declaration import called_name, is_constant
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.required_version import old_version_requirement
@@ -90,8 +90,9 @@ def try_check_attribute(
     A crash is returned as such a reason. An interruption, such as `CheckInterrupted`, isn't caught.
     """
     try:
+        in_strings = _check_strings(placed, module, rules, settings, request)
         if is_trivial(module, placed):
-            return [], None
+            return in_strings, None
         # Skip an attribute that an override file replaces, since it's never evaluated. The engines still parse it, so
         # an invalid splat is reported anyway.
         if module.is_replaced(placed) and not placed.attribute.has_invalid_splat:
@@ -108,11 +109,7 @@ def try_check_attribute(
                 is_truncated |= _is_truncated_in_plan(attribute)
             return check_attribute(attribute, rules, settings, request)
 
-        whole = AttributeContext.of(module, placed)
-        if request.checks_environments:
-            findings = in_each_environment(whole, check, rules, request.depth)
-        else:
-            findings = check(whole)
+        findings = _in_environments(AttributeContext.of(module, placed), check, rules, request) + in_strings
         if is_truncated:
             reason = "This value is very large, so only its types are checked"
             return findings, Unchecked(placed.start, reason, is_partly_checked=True)
@@ -121,6 +118,32 @@ def try_check_attribute(
         return [], Unchecked(placed.start, "This value is too deeply nested to be checked")
     except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other attributes.)
         return [], Unchecked.after_crash(placed.start, error)
+
+
+def _check_strings(
+    placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, request: CheckRequest
+) -> list[Finding]:
+    """Returns the findings of each `StringRule`. An attribute without a star isn't parsed for them."""
+    if "*" not in placed.attribute.text or placed.attribute.has_invalid_splat:
+        return []
+    string_rules = [rule for rule in rules if isinstance(rule, StringRule) and rule.is_on(settings)]
+
+    def check(attribute: AttributeContext) -> list[Finding]:
+        found = [reported for rule in string_rules for reported in separate_violations(attribute, rule)]
+        return _findings(attribute, found, rules, settings, request)
+
+    return _in_environments(AttributeContext.of(module, placed), check, rules, request)
+
+
+def _in_environments(
+    attribute: AttributeContext,
+    check: Callable[[AttributeContext], list[Finding]],
+    rules: Sequence[Rule],
+    request: CheckRequest,
+) -> list[Finding]:
+    if request.checks_environments:
+        return in_each_environment(attribute, check, rules, request.depth)
+    return check(attribute)
 
 
 def _is_truncated_in_plan(attribute: AttributeContext) -> bool:
@@ -166,16 +189,31 @@ def check_attribute(
     mistakes = [reported for reported in found if reported.is_mistake and not reported.rule.is_about_spelling]
     for rule in rules:
         if isinstance(rule, LatentRule) and rule.severity_in(settings).reaches(settings.level):
-            found += latent_violations(attribute, rule)
-    if attribute.placed.is_fragment:
-        found = [reported for reported in found if _holds_outside_blocks(reported.rule)]
-    if request.within:
-        found = [reported for reported in found if _span(reported.violation).touches(request.within)]
+            found += separate_violations(attribute, rule)
     # Drop a violation if its cause is in a child module, and the user has disabled the rule that reports the cause.
     # A rule that `--select` merely leaves out (`settings.unselected`) doesn't count as disabled.
     # Nor does a rule that's only off with its group.
     disabled = off.intersection(settings.rules) - settings.unselected
     found = [reported for reported in found if reported.child_code not in disabled]
+    return _findings(attribute, found, rules, settings, request, mistakes=mistakes)
+
+
+def _findings(
+    attribute: AttributeContext,
+    found: Sequence[ReportedViolation],
+    rules: Sequence[Rule],
+    settings: Settings,
+    request: CheckRequest,
+    mistakes: Sequence[ReportedViolation] = (),
+) -> list[Finding]:
+    """Turns the violations that `request` asks for into findings, with the fixes that work.
+
+    A finding gets `is_at_mistake` if its fix would leave one of `mistakes` in place.
+    """
+    if attribute.placed.is_fragment:
+        found = [reported for reported in found if _holds_outside_blocks(reported.rule)]
+    if request.within:
+        found = [reported for reported in found if _span(reported.violation).touches(request.within)]
 
     # Group the violations by the `AttributeContext` in which to validate their fixes, because a fix has to be tried
     # with values that make the old code fail. Usually that context is `attribute`, where variables only have types.
@@ -346,7 +384,7 @@ def _span(violation: Violation) -> Span:
 
 
 def is_trivial(module: Module, placed: PlacedAttribute) -> bool:
-    """Returns whether to skip an attribute without parsing it.
+    """Returns whether all rules but a `StringRule` skip an attribute, without parsing it.
 
     Most literals are skipped, because `terraform validate` already reports a literal of the wrong type.
     A `type` or `default` can't refer to anything, so it's only checked if it may contain a splat.

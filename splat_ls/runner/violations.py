@@ -33,7 +33,7 @@ from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.heuristics.forgotten_splat import lacks_splat
 from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.lint.messages.phrases import as_clause, attribute_name
-from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, Violation
+from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, StringRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.runner.place import with_place
 from splat_ls.runner.reported import ReportedViolation, with_plan_values
@@ -59,8 +59,8 @@ def violations(
     return [with_fix_locations(reported) for reported in violations_in_module(attribute, rules, off)]
 
 
-def latent_violations(attribute: AttributeContext, rule: LatentRule) -> list[ReportedViolation]:
-    """Returns the violations of a `LatentRule`, which `violations` leaves out."""
+def separate_violations(attribute: AttributeContext, rule: LatentRule | StringRule) -> list[ReportedViolation]:
+    """Returns the violations of a rule that `violations` leaves out."""
     return [
         with_fix_locations(ReportedViolation(rule, violation, rule.severity)) for violation in rule.check(attribute)
     ]
