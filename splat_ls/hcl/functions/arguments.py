@@ -112,6 +112,9 @@ def _check_verbs(name: str, arguments: Sequence[Value], state: EvalState) -> Non
             if not may_be_empty:
                 raise error
             state.report(error, state.guarded(GuardKind.ELEMENT))
+        if name == "formatlist" and value.is_sequence:
+            # A null element fails even if `may_be_empty`, because an empty list beside `value` has the wrong length.
+            _refuse_null_elements(value, position)
 
 
 def formats_number(template: Value, position: int) -> bool:
