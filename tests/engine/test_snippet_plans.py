@@ -115,3 +115,24 @@ def test_the_attribute_that_a_whole_resource_needs_plans(tmp_path):
     for name, code in (("broken", text), ("fixed", apply_edits(text, fix.edits))):
         write(tmp_path / name, {"declarations.tf": with_inputs(), "main.tf": code})
     assert list(failing_plans(tmp_path, ["broken", "fixed"])) == ["broken"]
+
+
+@pytest.mark.engine
+def test_an_output_of_an_optional_block_gives_its_caller_one_string_or_null(tmp_path):
+    text = """
+variable "create" { default = false }
+resource "terraform_data" "bucket" { count = var.create ? 1 : 0 }
+output "arn" { value = "arn:aws:s3:::${terraform_data.bucket[*].id}" }
+"""
+    (finding,) = findings(text)
+    caller = """
+module "off" { source = "./bucket" }
+module "on" {
+  source = "./bucket"
+  create = true
+}
+output "is_null" { value = module.off.arn == null }
+output "is_arn" { value = startswith(module.on.arn, "arn:aws:s3:::") }
+"""
+    write(tmp_path, {"bucket/main.tf": apply_edits(text, finding.advice.edits), "main.tf": caller})
+    assert outputs(tmp_path) == {"is_null": True, "is_arn": True}

@@ -124,7 +124,7 @@ output "a" { value = "http://${terraform_data.one[*].id}:8080" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 #> unsafe: Use `terraform_data.one[0].id`
 #> unsafe: Use `one(terraform_data.one[*].id)`
-#> manual: Use `formatlist("http://%s:8080", terraform_data.one[*].id)` for the whole string
+#> manual: Use `one(formatlist("http://%s:8080", terraform_data.one[*].id))` for the whole string
 #> guess: Use `join(", ", terraform_data.one[*].id)` (one string for all)
 #> guess: Use `jsonencode(terraform_data.one[*].id)` (as JSON)
 
@@ -142,6 +142,105 @@ resource "terraform_data" "this" {
 #> guess: Use `jsonencode(terraform_data.three[*].id)` (as JSON)
 #> guess: Use `formatlist("http://%s:8080", terraform_data.three[*].id)` (one string for each)
 }
+
+### An output of an optional block is advised one string or null
+output "a" { value = "arn:aws:s3:::${terraform_data.off[*].id}" }
+#>                                   ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `one(formatlist("arn:aws:s3:::%s", terraform_data.off[*].id))` for the whole string
+#> manual: Use `join(", ", terraform_data.off[*].id)`
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+
+output "a" { value = "http://${terraform_data.maybe[*].id}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `one(formatlist("http://%s/", terraform_data.maybe[*].id))` for the whole string
+#> guess: Use `join(", ", terraform_data.maybe[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
+
+output "a" { value = "http://${terraform_data.off.id[*]}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> manual: Use `one(formatlist("http://%s/", terraform_data.off[*].id))` for the whole string
+#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+
+output "a" { value = "http://${var.null_object[*].name}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `one(formatlist("http://%s/", var.null_object[*].name))` for the whole string
+#> guess: Use `join(", ", var.null_object[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.null_object[*].name)` (as JSON)
+
+locals { ids = terraform_data.off[*].id }
+output "a" { value = "http://${local.ids}/" }
+#>                             ^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `one(formatlist("http://%s/", local.ids))` for the whole string
+#> guess: Use `join(", ", local.ids)` (one string for all)
+#> guess: Use `jsonencode(local.ids)` (as JSON)
+
+### An optional block keeps its list in brackets, in a list output, and if each instance has a list
+output "a" { value = ["${terraform_data.off[*].id}/32"] }
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> update: Use `formatlist("%s/32", terraform_data.off[*].id)` for the whole list
+
+output "a" { value = ["10.0.0.0/8", "${terraform_data.off[*].id}/32"] }
+#>                                     ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `flatten(["10.0.0.0/8", formatlist("%s/32", terraform_data.off[*].id)])` for the whole list
+#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+
+output "a" {
+  type  = list(string)
+  value = "http://${terraform_data.off[*].id}/"
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The output takes a list, not a string
+#> update: Use `["http://${terraform_data.off[*].id}/"]`
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `formatlist("http://%s/", terraform_data.off[*].id)` for the whole string
+#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+}
+
+resource "aws_instance" "maybe" { count = var.off ? 1 : 0 }
+output "a" { value = "http://${aws_instance.maybe[*].ipv6_addresses}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `formatlist("http://%s/", flatten(aws_instance.maybe[*].ipv6_addresses))` for the whole string
+#> guess: Use `join(", ", flatten(aws_instance.maybe[*].ipv6_addresses))` (one string for all)
+#> guess: Use `jsonencode(flatten(aws_instance.maybe[*].ipv6_addresses))` (as JSON)
+
+### A list with a null isn't advised `formatlist` or `join`
+locals { servers = [{ ip = "10.0.0.1" }, { ip = null }] }
+output "a" { value = "http://${local.servers[*].ip}/" }
+#>                             ^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `jsonencode(local.servers[*].ip)` (as JSON)
+output "b" { value = ["${local.servers[*].ip}/32"] }
+#>                       ^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+output "c" { value = format("%s/32", local.servers[*].ip) }
+#>                                   ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `format` takes a string, not a list
+
+### A provider's nested block isn't an output, even if it has that name
+resource "other_thing" "this" {
+  output { value = "http://${var.hosts[*].name}/" }
+#>                           ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> guess: Use `join(", ", var.hosts[*].name)` (one string for all)
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+#> guess: Use `formatlist("http://%s/", var.hosts[*].name)` (one string for each)
+}
+
+### Comma-separated lists are only concatenated in brackets
+locals { a = ["${var.hosts[*].name},${var.hosts[*].port}"] }
+#>               ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> update: Use `concat(var.hosts[*].name, var.hosts[*].port)` for the whole list
+#>                                    ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> update: Use `concat(var.hosts[*].name, var.hosts[*].port)` for the whole list
+
+locals { a = "${var.hosts[*].name},${var.hosts[*].port}" }
+#>              ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", var.hosts[*].name)`
+#> guess: Use `jsonencode(var.hosts[*].name)` (as JSON)
+#> guess: Use `formatlist("%s,%s", var.hosts[*].name, var.hosts[*].port)` (one string for each)
+#>                                   ^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", var.hosts[*].port)`
+#> guess: Use `jsonencode(var.hosts[*].port)` (as JSON)
+#> guess: Use `formatlist("%s,%s", var.hosts[*].name, var.hosts[*].port)` (one string for each)
 
 ### Prose isn't advised one string for each element
 output "a" { value = "The hosts are ${var.hosts[*].name}." }

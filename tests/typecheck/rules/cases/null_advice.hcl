@@ -63,7 +63,7 @@ output "a" { value = "id-${terraform_data.maybe[*].id}" }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 #> unsafe: Use `terraform_data.maybe[0].id`
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `formatlist("id-%s", terraform_data.maybe[*].id)` for the whole string
+#> manual: Use `one(formatlist("id-%s", terraform_data.maybe[*].id))` for the whole string
 #> manual: Use `join(", ", terraform_data.maybe[*].id)`
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
 
