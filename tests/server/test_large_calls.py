@@ -210,6 +210,19 @@ async def test_an_output_is_not_checked_again_after_a_request(tmp_path, monkeypa
     assert not [code for code in recorder.checked if "module.m" in code]
 
 
+async def test_a_local_is_not_checked_again_after_a_light_bulb_has_counted_it(tmp_path, monkeypatch):
+    recorder = Recorder()
+    monkeypatch.setattr("splat_ls.server.file.RULES", [*RULES, recorder])
+    second_reference = 'output "keyed" { value = terraform_data.keyed.id }\n'
+    editor, file = await edited(tmp_path, CALLERS["a mistake in a local that's passed"] + second_reference)
+    file.replace('toset(["a"])', 'toset(["b"])')
+    assert action(file, "for_each", "Update", triggerKind=AUTOMATIC)
+    recorder.checked.clear()
+    await checked(editor, file)
+    assert recorder.checked
+    assert not [code for code in recorder.checked if "keyed[*].id" in code]
+
+
 async def test_fixing_the_workspace_does_not_evaluate_the_call(tmp_path):
     write(tmp_path, {"main.tf": CALLERS["a mistake in an argument"], "m/main.tf": CHILD})
     editor = Editor(tmp_path)

@@ -122,6 +122,17 @@ module "c" {
 variable "x" { type = any }
 output "a" { value = values(try(var.x, {})) }
 
+### The failing instance is named along with the fallback that isn't used
+variable "jobs" {
+  type    = map(object({ steps = list(string) }))
+  default = { build = { steps = ["make"] }, lint = { steps = null } }
+}
+resource "terraform_data" "job" {
+  for_each = var.jobs
+  input    = length(try(each.value.steps, []))
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the default of `var.jobs`, in the instance `"lint"`, `try(each.value.steps, [])` is null, and `try` only falls back for a missing value, not for null
+}
+
 ### An empty set stays a set
 module "c" {
   source = "./c"
