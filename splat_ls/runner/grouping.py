@@ -82,7 +82,7 @@ def _joined(fix: Fix, others: Sequence[Fix | None]) -> Fix:
     included = [part for part in (fix, *others) if part and part.edits[0] in whole.edits]
     whole = whole.with_warnings(warning for part in included for warning in part.warnings)
     if len(included) > 1:
-        remarks = filter(None, (fix.remark, f"fixes {len(included)} uses"))
+        remarks = filter(None, (str(fix.remark), f"fixes {len(included)} uses"))
         whole = replace(whole, remark=", ".join(remarks))
     are_alike = all(other and other.applicability is fix.applicability for other in others)
     if fix.applicability.is_opt_in and not are_alike:

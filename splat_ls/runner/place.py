@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from splat_ls.base.record import replace
 from splat_ls.hcl.syntax.nodes import Call, For, Node, Template, Tuple
-from splat_ls.lint.fixes.fix import Applicability, Fix
-from splat_ls.lint.fixes.replace import WITHOUT_BRACKETS
+from splat_ls.lint.fixes.fix import Applicability, Effect, Fix
 from splat_ls.lint.messages.phrases import as_code
 from splat_ls.terraform.semantic.context import NodeContext
 
@@ -20,8 +19,8 @@ def with_place(fix: Fix, subject: NodeContext) -> Fix:
         return fix
     if fix.original in (subject.one_line_of(), subject.unwrapped.one_line_of(), subject.outer.one_line_of()):
         return fix
-    if fix.remark == WITHOUT_BRACKETS and subject.is_alone_in_brackets:
-        return replace(fix, place=fix.remark, remark="")
+    if fix.remark is Effect.REMOVES_BRACKETS and subject.is_alone_in_brackets:
+        return replace(fix, place=str(fix.remark), remark="")
     has_inner_call = isinstance(subject.unwrapped.node, Call)
     for parent in reversed(subject.parents):
         code = subject.one_line_of(parent)

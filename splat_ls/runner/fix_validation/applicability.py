@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from splat_ls.base.record import replace
-from splat_ls.lint.fixes.fix import Applicability, Fix, KeyWarning
-from splat_ls.lint.fixes.indexes import KEEPS_KEYS
+from splat_ls.lint.fixes.fix import Applicability, Effect, Fix, KeyWarning
 from splat_ls.runner.fix_validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.runner.fix_validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.runner.fix_validation.trial import Trial
@@ -43,7 +42,7 @@ def warn_about_own_keys(fix: Fix, trial: Trial) -> Fix:
 def _with_key_warning(fix: Fix, replaced: NodeContext) -> Fix:
     if fix.is_equivalent:
         return fix  # The same value gives the same keys.
-    if fix.remark == KEEPS_KEYS:
+    if fix.remark is Effect.KEEPS_KEYS:
         # That remark is about the keys of a map, but it would seem to contradict the warning.
         fix = replace(fix, remark="")
     return fix.with_warnings([KeyWarning.CHANGED if replaced.is_for_each else KeyWarning.MAY_CHANGE])
