@@ -79,19 +79,13 @@ def why_misplaced(code: str, *, below_value: bool) -> str | None:
 
 def _open_bracket(tokens: Sequence[Token]) -> str:
     """Returns the innermost bracket that's still open after `tokens`, or an empty string."""
-    position = _open_bracket_position(tokens)
-    return "" if position is None else tokens[position].text
-
-
-def _open_bracket_position(tokens: Sequence[Token]) -> int | None:
-    """Returns the position in `tokens` of the innermost bracket that's still open after them."""
-    positions: list[int | None] = [None]
-    for position, token in enumerate(tokens):
+    brackets = [""]
+    for token in tokens:
         if token.type in OPENING:
-            positions.append(position)
+            brackets.append(token.text)
         elif token.type in CLOSING:
-            positions.pop()
-    return positions[-1]
+            brackets.pop()
+    return brackets[-1]
 
 
 def _reason(text: str, token: Token, before: Sequence[Token], fitting: Collection[str]) -> str:
@@ -114,21 +108,18 @@ def _reason(text: str, token: Token, before: Sequence[Token], fitting: Collectio
     if reason := why_invalid(word):
         return reason + _expected(fitting)
     quoted = word if len(word) <= _MAX_QUOTED else f"{word[:_MAX_QUOTED]}…"
-    if _lacks_dot(token, before):
-        return f"A `.` is missing before `{quoted}`"
+    if _may_lack_dot(token, before):
+        # Also name a separator that would fit, because the name may start the next value: `concat(x[*]var.y)`.
+        separators = [_EXPECTED[token_type] for token_type in ("COMMA", "COLON") if token_type in fitting]
+        return f"A {' or '.join(['`.`', *separators])} is missing before `{quoted}`"
     return f"Unexpected `{quoted}`{_expected(fitting)}"
 
 
-def _lacks_dot(token: Token, before: Sequence[Token]) -> bool:
-    """Returns whether `token` is a name that directly follows a splat or an index, as in `x[*]id` and `x[0]id`."""
+def _may_lack_dot(token: Token, before: Sequence[Token]) -> bool:
+    """Returns whether `token` is a name that directly follows a splat or a `]`, as in `x[*]id` and `x[0]id`."""
     if token.type != "IDENT" or not before or before[-1].end != token.start:
         return False
-    if before[-1].type != "RBRACK":
-        return before[-1].type in SPLATS
-    # Only an index counts, because a list has no attributes. For example, `[[1]x]` more likely lacks a comma.
-    # An index starts where a splat could, which is directly after a value.
-    opening = _open_bracket_position(before[:-1])
-    return "FULL_SPLAT" in fitting_types(before[:opening])
+    return before[-1].type in (*SPLATS, "RBRACK")
 
 
 def _expected(fitting: Collection[str]) -> str:
