@@ -29,13 +29,11 @@ def element_reads(source: NodeContext) -> Iterator[ElementRead]:
         yield from iterator_reads(source)
 
 
-def only_reads_attributes(source: NodeContext) -> bool:
-    """Returns whether `element_reads` covers every use of the element. A use of the key doesn't count."""
+def count_element_uses(source: NodeContext) -> int:
+    """Counts the uses of the element in the loop or block that iterates over `source`. A use of the key isn't one."""
     if loop := source.consuming_loop:
-        use_count = len(list(variable_uses(source.outer.parent, loop.value_name)))
-    else:
-        use_count = len(list(iterator_uses(source))) - len(list(key_steps(source)))
-    return use_count == len(list(element_reads(source)))
+        return len(list(variable_uses(source.outer.parent, loop.value_name)))
+    return len(list(iterator_uses(source))) - len(list(key_steps(source)))
 
 
 def iterator_reads(for_each: NodeContext) -> Iterator[ElementRead]:

@@ -24,7 +24,7 @@ from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
-from splat_ls.terraform.semantic.element_reads import element_reads, only_reads_attributes
+from splat_ls.terraform.semantic.element_reads import count_element_uses, element_reads
 from splat_ls.terraform.semantic.splat_site import SplatRole, element
 from splat_ls.terraform.semantic.splats import Splat, plain_splat
 
@@ -101,7 +101,7 @@ def loop_source_fixes(site: FailureSite) -> Iterator[CauseFix]:
     # Each use of the element has to fail today, because the fix would change the value of a use that works.
     # For example, `[for d in x[*].name : [d, d.size]]` needs `d` to be a name.
     old_element = source.value().each
-    if not only_reads_attributes(source) or any(old_element.member(read.name) for read in reads):
+    if count_element_uses(source) > len(reads) or any(old_element.member(read.name) for read in reads):
         return
     new_element = element(splat.source_value, splat.role)
     if not all(read.name in attribute_names(new_element) for read in reads):
