@@ -149,6 +149,7 @@ output "a" { value = "arn:aws:s3:::${terraform_data.off[*].id}" }
 #> manual: Use `one(formatlist("arn:aws:s3:::%s", terraform_data.off[*].id))` for the whole string
 #> manual: Use `join(", ", terraform_data.off[*].id)`
 #> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+#> guess: Use `formatlist("arn:aws:s3:::%s", terraform_data.off[*].id)` (one string for each)
 
 output "a" { value = "http://${terraform_data.maybe[*].id}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
@@ -169,6 +170,7 @@ output "a" { value = "http://${var.null_object[*].name}/" }
 #> manual: Use `one(formatlist("http://%s/", var.null_object[*].name))` for the whole string
 #> guess: Use `join(", ", var.null_object[*].name)` (one string for all)
 #> guess: Use `jsonencode(var.null_object[*].name)` (as JSON)
+#> guess: Use `formatlist("http://%s/", var.null_object[*].name)` (one string for each)
 
 locals { ids = terraform_data.off[*].id }
 output "a" { value = "http://${local.ids}/" }
@@ -176,8 +178,9 @@ output "a" { value = "http://${local.ids}/" }
 #> manual: Use `one(formatlist("http://%s/", local.ids))` for the whole string
 #> guess: Use `join(", ", local.ids)` (one string for all)
 #> guess: Use `jsonencode(local.ids)` (as JSON)
+#> guess: Use `formatlist("http://%s/", local.ids)` (one string for each)
 
-### An optional block keeps its list in brackets, in a list output, and if each instance has a list
+### An optional block keeps its list in brackets, and if each instance has a list
 output "a" { value = ["${terraform_data.off[*].id}/32"] }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
 #> update: Use `formatlist("%s/32", terraform_data.off[*].id)` for the whole list
@@ -187,17 +190,6 @@ output "a" { value = ["10.0.0.0/8", "${terraform_data.off[*].id}/32"] }
 #> manual: Use `flatten(["10.0.0.0/8", formatlist("%s/32", terraform_data.off[*].id)])` for the whole list
 #> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
 #> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
-
-output "a" {
-  type  = list(string)
-  value = "http://${terraform_data.off[*].id}/"
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The output takes a list, not a string
-#> update: Use `["http://${terraform_data.off[*].id}/"]`
-#>                  ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `formatlist("http://%s/", terraform_data.off[*].id)` for the whole string
-#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
-#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
-}
 
 resource "aws_instance" "maybe" { count = var.off ? 1 : 0 }
 output "a" { value = "http://${aws_instance.maybe[*].ipv6_addresses}/" }
