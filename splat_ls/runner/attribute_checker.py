@@ -9,6 +9,7 @@ from typing import Final
 from splat_ls.base.record import Record, replace
 from splat_ls.base.span import Offset, Span
 from splat_ls.hcl.syntax.items import PlacedAttribute
+from splat_ls.hcl.syntax.literals import may_spell_splat
 from splat_ls.lint.failures.describe import describe_catch
 from splat_ls.lint.failures.entry_name import entry_name, instance_name
 from splat_ls.lint.failures.failure_site import FailureSite
@@ -123,8 +124,8 @@ def try_check_attribute(
 def _check_strings(
     placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, request: CheckRequest
 ) -> list[Finding]:
-    """Returns the findings of each `StringRule`. An attribute without a star isn't parsed for them."""
-    if "*" not in placed.attribute.text or placed.attribute.has_invalid_splat:
+    """Returns the findings of each `StringRule`. A literal is only parsed if it may spell a splat."""
+    if not may_spell_splat(placed.attribute.text) or placed.attribute.has_invalid_splat:
         return []
     string_rules = [rule for rule in rules if isinstance(rule, StringRule) and rule.is_on(settings)]
 

@@ -27,6 +27,11 @@ def surely_parses(text: str, value_start: RelOffset) -> bool:
     return _SINGLE_TOKEN.fullmatch(text, value_start) is not None
 
 
+def may_spell_splat(text: str) -> bool:
+    """Returns whether a text has a `.*` or `[*`. Most other stars are wildcards, as in `"s3:Get*"`."""
+    return ".*" in text or "[*" in text
+
+
 def is_literal(text: str, value_start: RelOffset) -> bool:
     """Returns whether a value is a plain literal. Comments are ignored.
 

@@ -7,6 +7,7 @@ from splat_ls.base.span import Span, TextEdit, apply_edits
 from splat_ls.hcl.evaluate.literal_text import literal_texts
 from splat_ls.hcl.functions.signatures import FUNCTIONS
 from splat_ls.hcl.syntax.items import is_invalid
+from splat_ls.hcl.syntax.literals import may_spell_splat
 from splat_ls.hcl.syntax.nodes import (
     Call,
     Expression,
@@ -30,6 +31,7 @@ from splat_ls.lint.rule import PartialFix, StringRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import called_name
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
+from splat_ls.terraform.semantic.self_references import is_evaluated_on_destroy
 from splat_ls.terraform.semantic.splat_site import SplatSite, splat_sites
 from splat_ls.terraform.semantic.undeclared import resolves_names
 
@@ -79,13 +81,15 @@ locals {
 """
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
+        if not _takes_references(attribute):
+            return
         for template, string in attribute.nodes(Template):
             text = _text_with_star(template)
             code = _parse_code(text) if text else None
             if code is None:
                 continue
             address = _splatted_address(code, string)
-            if address and _takes_references(attribute) and not _is_meant_as_text(string):
+            if address and not _is_meant_as_text(string):
                 yield Violation(
                     string,
                     "This splat is in quotes, so it's only text",
@@ -101,7 +105,7 @@ def _text_with_star(template: Template) -> str:
     What's left of a mistyped interpolation is removed, so `"$x.*.id"` and `"{x.*.id}"` both give `x.*.id`.
     """
     match template:
-        case Template(heredoc=None, parts=(Literal() as literal,)) if "*" in literal.text:
+        case Template(heredoc=None, parts=(Literal() as literal,)) if may_spell_splat(literal.text):
             text = literal_texts(template)[literal.start]
         case _:
             return ""
@@ -157,7 +161,7 @@ def _source_address(site: SplatSite, string: NodeContext) -> str | None:
 def _takes_references(attribute: AttributeContext) -> bool:
     """Returns whether an attribute may read the values of the module, so that removing quotes can repair it."""
     placed = attribute.placed
-    if placed.blocks[0].type == "variable" or attribute.takes_addresses:
+    if placed.blocks[0].type == "variable" or attribute.takes_addresses or is_evaluated_on_destroy(placed):
         return False
     if called_name(placed) and placed.attribute.name in ("source", "version"):
         return False
@@ -176,11 +180,17 @@ def _is_meant_as_text(string: NodeContext) -> bool:
 
 def _fixes(string: NodeContext, code: Expression, text: str) -> Iterator[Fix | None]:
     new = _in_bracket_syntax(code, text)
-    # Only a list loses its brackets. For example, `["x.*.id[0]"]` needs them, because it holds a single ID.
-    ends_in_splat = isinstance(code, Traversal) and any(not site.rest for site in splat_sites(code))
-    if ends_in_splat or string.value(code).is_sequence:
-        yield without_brackets(string, new)
-    yield replace_node(string, new)
+    unbracketed = without_brackets(string, new) if _is_meant_as_list(code, string) else None
+    yield unbracketed or replace_node(string, new)
+
+
+def _is_meant_as_list(code: Expression, string: NodeContext) -> bool:
+    """Returns whether `code` needs no brackets. For example, `["x.*.id[0]"]` needs them, because it holds one ID."""
+    if isinstance(code, Traversal) and any(not site.rest for site in splat_sites(code)):
+        # Go by the form of a splat, because one that fails has no value.
+        # A last index is usually meant to pick one result, as in `x[*].id[count.index]`.
+        return step_name(code.steps[-1]) is not None
+    return string.value(code).is_sequence
 
 
 def _in_bracket_syntax(code: Expression, text: str) -> str:

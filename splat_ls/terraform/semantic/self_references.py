@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.hcl.syntax.nodes import Expression, IndexStep, LegacyIndexStep, Traversal
 from splat_ls.terraform.index.declaration import owner_address
 from splat_ls.terraform.semantic.context import NodeContext
@@ -13,6 +14,17 @@ from splat_ls.terraform.semantic.references import block_reference, whole_block
 def has_self(context: NodeContext) -> bool:
     """Returns whether a node is in a provisioner or a connection, where `self` is the resource's own instance."""
     return any(block.type in ("provisioner", "connection") for block in context.placed.blocks[1:2])
+
+
+def is_evaluated_on_destroy(placed: PlacedAttribute) -> bool:
+    """Returns whether a destroy-time provisioner uses an attribute, which may then only refer to its own instance."""
+    resource, *nested = placed.blocks
+    if not nested:
+        return False
+    if nested[0].type == "connection":
+        # A resource's `connection` is shared by all of its provisioners, including those that run on destroy.
+        return any(map(_runs_on_destroy, resource.blocks))
+    return nested[0].type == "provisioner" and _runs_on_destroy(nested[0])
 
 
 def is_own_block(context: NodeContext, node: Expression) -> bool:
@@ -36,3 +48,9 @@ def self_reference_keys(context: NodeContext) -> Iterator[str | None]:
             yield reference.steps_code(end=reference.at + 1)
         else:
             yield None
+
+
+def _runs_on_destroy(provisioner: Block) -> bool:
+    when = provisioner.attribute("when")
+    # Search the text, to match both `when = destroy` and Terraform 0.11's `when = "destroy"`.
+    return when is not None and "destroy" in when.text

@@ -17,7 +17,7 @@ from splat_ls.base.record import Record, replace
 from splat_ls.base.span import TextEdit
 from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.identifiers import is_name
-from splat_ls.hcl.syntax.items import Block, PlacedAttribute
+from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.hcl.syntax.nodes import (
     AttributeStep,
     Call,
@@ -46,6 +46,7 @@ from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
 from splat_ls.terraform.semantic.readers import key_steps, readers
 from splat_ls.terraform.semantic.references import block_reference
+from splat_ls.terraform.semantic.self_references import is_evaluated_on_destroy
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import plain_splat, splats
 
@@ -129,24 +130,10 @@ def _with_values_for_keys(fix: Fix, for_each: NodeContext) -> Fix | None:
 
 def _can_only_read_key(placed: PlacedAttribute) -> bool:
     """Returns whether the engine allows `each.key` in an attribute, but not `each.value`."""
-    resource, *nested = placed.blocks
-    if not nested:
-        return False
-    match nested[0].type:
-        case "lifecycle":
-            return placed.attribute.name == "replace_triggered_by"
-        case "provisioner":
-            return _runs_on_destroy(nested[0])
-        case "connection":
-            # A resource's `connection` is shared by all of its provisioners, including those that run on destroy.
-            return any(map(_runs_on_destroy, resource.blocks))
-    return False
-
-
-def _runs_on_destroy(provisioner: Block) -> bool:
-    when = provisioner.attribute("when")
-    # Search the text, to match both `when = destroy` and Terraform 0.11's `when = "destroy"`.
-    return when is not None and "destroy" in when.text
+    _, *nested = placed.blocks
+    if nested and nested[0].type == "lifecycle":
+        return placed.attribute.name == "replace_triggered_by"
+    return is_evaluated_on_destroy(placed)
 
 
 def _is_used_by_key(context: NodeContext) -> bool:

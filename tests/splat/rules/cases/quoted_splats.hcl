@@ -84,17 +84,9 @@ resource "other_thing" "a" { ids = ["element(terraform_data.three.*.id, 0)"] }
 #>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
 #> manual: Use `element(terraform_data.three[*].id, 0)`
 
-### A list keeps its brackets where a list of lists is expected
-module "child" {
-  source = "./child"
-  groups = ["var.hosts[*].name"]
-#>          ^^^^^^^^^^^^^^^^^^^ error type-mismatch: This element must be a list, not a string
-#> guess: Use `["var.hosts[*].name"]` (a list of one)
-#>          ^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
-#> manual: Use `var.hosts[*].name`
-}
-#- child/main.tf
-variable "groups" { type = list(list(string)) }
+resource "aws_lb" "a" { subnets = ["terraform_data.three[*].id[0]"] }
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> guess: Use `terraform_data.three[*].id[0]` (needs a second fix)
 
 ### An index after a legacy splat keeps its meaning
 locals { a = "terraform_data.three.*.id[0]" }
@@ -156,6 +148,12 @@ locals {
 #> guess: Use `var.hosts[*].name` (needs a second fix)
   b = upper(local.a)
 }
+
+resource "terraform_data" "a" { for_each = ["var.hosts.*.name"] }
+#>                                         ^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> unsafe: Use `toset(["var.hosts.*.name"])`
+#>                                          ^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> guess: Use `var.hosts[*].name` without the brackets (needs a second fix)
 
 ### A block's splat of itself has no fix, because that would be a cycle
 resource "terraform_data" "a" {
@@ -260,6 +258,10 @@ resource "terraform_data" "a" {
   lifecycle {
     ignore_changes       = ["terraform_data.three.*.id"]
     replace_triggered_by = ["terraform_data.three.*.id"]
+  }
+  provisioner "local-exec" {
+    when        = destroy
+    environment = { ID = "terraform_data.three.*.id[0]" }
   }
 }
 
