@@ -38,7 +38,7 @@ class EditGuard:
         # If the file is open under another path, through a link, edit the open document.
         file = self._files.get(self._workspace.open_path(path) or path)
         document = document or file.tree.document
-        if doubt := self._doubt(file.path, document):
+        if doubt := self.doubt(file.path, document):
             self._notices.add_no_edits(file.path, doubt)
             return None
         mapper = replace(file.mapper, document=document)
@@ -49,7 +49,7 @@ class EditGuard:
         """Returns whether `convert` would accept edits of a file. If not, this queues the same warning."""
         return self.convert(path, ()) is not None
 
-    def _doubt(self, path: str, document: Document) -> str | None:
+    def doubt(self, path: str, document: Document) -> str | None:
         """Returns why a file gets no edits, and what the user can do about it."""
         if document.first_surrogate is not None:
             line = document.line_at(document.first_surrogate) + 1

@@ -7,7 +7,7 @@ import pytest
 
 from splat_ls.hcl.syntax.tree import Tree
 from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING
-from tests.support.editor import CODECS, Editor
+from tests.support.editor import CODECS, LITERALS, Editor
 from tests.support.folders import write
 
 TEXT = '# 😀\r\nvariable "l" { type = list(object({ a = string })) }\nlocals { x = var.l.*.a }\n'
@@ -59,6 +59,44 @@ async def test_no_feature_edits_a_file_that_is_out_of_step(editor, file, tmp_pat
         f"splat-ls: Fixes are off for {tmp_path / 'main.tf'}, because {reason}.",
         "splat-ls: Fixed 1 file. Save it to keep the changes.",
     ]
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        (TEXT, "The server may have missed a change. Save the file again, or reopen it"),
+        (TEXT + "# a\rb", "Line 4 has a stray carriage return (^M). Remove it, and save the file"),
+        (TEXT + "# \udce9", "Line 4 isn't valid UTF-8. Correct that line, and save the file as UTF-8"),
+    ],
+    ids=["lost change", "carriage return", "invalid byte"],
+)
+def test_fix_all_gives_the_reason_each_time_but_warns_once(tmp_path, text, reason):
+    editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "disabledSupport": True}})
+    file = editor.open("main.tf", text)
+    editor.send_text("{}")
+    disabled = {"title": "Fix all outdated splats", "kind": "source.fixAll.splat-ls", "disabled": {"reason": reason}}
+    assert fix_all(file) == fix_all(file) == [disabled]
+    assert len(editor.messages) == 1
+    for only in ([], [""], ["quickfix"], ["source.organizeImports"]):
+        assert file.actions(text.index("*"), only=only) == []
+
+
+def test_a_client_can_accept_a_disabled_fix_all_but_no_other_disabled_action(tmp_path, monkeypatch):
+    ask = Editor.ask
+
+    def with_capability(editor, method, params):
+        if method == "initialize":
+            params["capabilities"]["experimental"] = {"disabledFixAll": True}
+        return ask(editor, method, params)
+
+    monkeypatch.setattr(Editor, "ask", with_capability)
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", TEXT + "locals { y = [for v in var.l : upper(v.a)] }\n")
+    assert file.actions(file.text.index("for v"), only=["refactor"]) == []  # "Convert to a splat" is disabled.
+    assert is_fixed(file)
+    lose_change(editor, file)
+    (action,) = fix_all(file)
+    assert "missed a change" in action["disabled"]["reason"]
 
 
 def test_references_are_updated_in_all_files_or_in_none(editor):
