@@ -2,7 +2,13 @@
 
 local send_text = require("splat_ls.send_text")
 
+-- The limit for the server's start and its answer together.
 local TIMEOUT_MS = 5000
+
+-- The files that can have safe fixes. The file type isn't enough, because `hcl` also covers `terragrunt.hcl`.
+local SUFFIXES = { ".tf", ".tofu", ".tftest.hcl", ".tofutest.hcl" }
+
+local STOPPED = "the server has stopped"
 
 -- Warn instead of raising an error, because an error in `BufWritePre` would cancel the write.
 -- Schedule the warning, because the message of `:write` would replace an earlier one.
@@ -10,26 +16,89 @@ local warn = vim.schedule_wrap(function(file, reason)
   vim.notify(("splat-ls didn't fix %s: %s"):format(file, reason), vim.log.levels.WARN)
 end)
 
+local function now_ms()
+  return math.floor(vim.uv.hrtime() / 1e6)
+end
+
+-- Returns the client of the current buffer, even if its server is still starting.
+local function find_client()
+  local clients = vim.lsp.get_clients({ name = "splat_ls", bufnr = 0, _uninitialized = true })
+  return vim.iter(clients):find(function(client) return not client:is_stopped() end)
+end
+
+-- Waits until `condition` holds. Returns nil if it does, or else the reason why the wait has ended.
+local function wait(client, deadline_ms, condition)
+  local remaining_ms = math.max(deadline_ms - now_ms(), 0)
+  local _, code = vim.wait(remaining_ms, function() return condition() or client:is_stopped() end, 10)
+  if condition() then
+    return nil
+  elseif client:is_stopped() then
+    return STOPPED
+  end
+  return code == -1 and "the server took too long" or "the request was canceled"
+end
+
+-- Returns the action "fix all" for the current buffer, or nil if there's nothing to fix.
+-- After a failure, returns nil and the reason.
+local function request_action(client)
+  local deadline_ms = now_ms() + TIMEOUT_MS
+  local failure = wait(client, deadline_ms, function() return client.initialized end)
+  if failure then
+    return nil, failure
+  end
+
+  send_text(client, vim.api.nvim_get_current_buf())
+  local params = vim.lsp.util.make_range_params(0, client.offset_encoding)
+  params.context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} }
+  -- Avoid `request_sync`, because it keeps waiting after the server has died, and then reports a timeout.
+  local response
+  local is_sent, id = client:request("textDocument/codeAction", params, function(err, result)
+    response = { err = err, result = result }
+  end)
+  if not is_sent then
+    return nil, STOPPED
+  end
+  failure = wait(client, deadline_ms, function() return response ~= nil end)
+  if failure then
+    client:cancel_request(id)
+    return nil, failure
+  end
+  if response.err then
+    return nil, response.err.message
+  end
+  return vim.tbl_get(response, "result", 1)
+end
+
 -- Applies the safe fixes of the current buffer, and only returns once the buffer has changed.
 -- `vim.lsp.buf.code_action` returns at once, so in `BufWritePre` Neovim would write the unfixed text.
 return function()
-  local client = vim.lsp.get_clients({ name = "splat_ls", bufnr = 0 })[1]
-  if not client or not vim.bo.modifiable then
+  local file = vim.fn.expand("%:t")
+  if not vim.iter(SUFFIXES):any(function(suffix) return vim.endswith(file, suffix) end) then
     return
   end
-  send_text(client, vim.api.nvim_get_current_buf())
-  local file = vim.fn.expand("%:t")
-  local params = vim.lsp.util.make_range_params(0, client.offset_encoding)
-  params.context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} }
-  local response, failure = client:request_sync("textDocument/codeAction", params, TIMEOUT_MS)
-  if not response then
-    return warn(file, failure == "timeout" and "the server took too long" or "the request was canceled")
+
+  -- Don't report a lasting obstacle from an autocommand, because each save would repeat the warning.
+  -- For example, a user without a server would be warned even about files that have nothing to fix.
+  local is_in_autocommand = vim.fn.expand("<abuf>") ~= ""
+  local function report_obstacle(reason)
+    if not is_in_autocommand then
+      warn(file, reason)
+    end
   end
-  if response.err then
-    return warn(file, response.err.message)
+
+  if not vim.bo.modifiable then
+    return report_obstacle("the buffer isn't modifiable")
   end
-  local edit = vim.tbl_get(response, "result", 1, "edit")
-  if edit then
-    vim.lsp.util.apply_workspace_edit(edit, client.offset_encoding)
+  local client = find_client()
+  if not client then
+    return report_obstacle("no server is attached. See :checkhealth splat_ls")
+  end
+  local action, failure = request_action(client)
+  if failure then
+    warn(file, failure)
+  elseif action and action.disabled then
+    report_obstacle((action.disabled.reason:gsub("^%u", string.lower)))
+  elseif action then
+    vim.lsp.util.apply_workspace_edit(action.edit, client.offset_encoding)
   end
 end
