@@ -21,7 +21,8 @@ export async function fixAllInFile(client: LanguageClient, editor: vscode.TextEd
   } else if (!vscode.window.visibleTextEditors.includes(editor)) {
     warn("Nothing was fixed, because you left the file too soon.");
   } else if (action?.disabled) {
-    warn(`Nothing was fixed. ${action.disabled.reason}.`);
+    // Add a button, because VS Code cuts a message without one down to one line. That would hide the remedy.
+    void vscode.window.showWarningMessage(`Nothing was fixed. ${action.disabled.reason}.`, "OK");
   } else if (!edit) {
     void vscode.window.showInformationMessage("There are no safe fixes in this file. Try a finding's quick fixes.");
   } else if (!(await applyEdits(editor, edit.get(document.uri)))) {
