@@ -1,4 +1,4 @@
--- `:LspSplatLsFixAll` either fixes the buffer or says why not: nvim -c 'luafile neovim_fix_all.lua'
+-- `:LspSplatLsFixAll` with a server that's starting, dead, or withholds its fixes: nvim -c 'luafile neovim_fix_all.lua'
 --
 -- Neovim only reads the server's messages while something waits. So a server is still starting after `open`.
 

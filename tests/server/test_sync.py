@@ -95,8 +95,9 @@ def test_a_client_can_accept_a_disabled_fix_all_but_no_other_disabled_action(tmp
     assert file.actions(file.text.index("for v"), only=["refactor"]) == []  # "Convert to a splat" is disabled.
     assert is_fixed(file)
     lose_change(editor, file)
-    (action,) = fix_all(file)
+    (action,) = file.actions(0, only=["source.fixAll.splat-ls"])
     assert "missed a change" in action["disabled"]["reason"]
+    assert file.actions(0, only=["source"]) == []
 
 
 def test_references_are_updated_in_all_files_or_in_none(editor):

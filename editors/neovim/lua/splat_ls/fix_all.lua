@@ -21,6 +21,7 @@ local function now_ms()
 end
 
 -- Returns the client of the current buffer, even if its server is still starting.
+-- Neovim has no public filter for such a client, so this uses the private `_uninitialized`.
 local function find_client()
   local clients = vim.lsp.get_clients({ name = "splat_ls", bufnr = 0, _uninitialized = true })
   return vim.iter(clients):find(function(client) return not client:is_stopped() end)
