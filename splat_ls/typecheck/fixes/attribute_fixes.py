@@ -25,7 +25,7 @@ from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.terraform.semantic.element_reads import count_element_uses, element_reads
-from splat_ls.terraform.semantic.splat_site import SplatRole, element
+from splat_ls.terraform.semantic.splat_site import element
 from splat_ls.terraform.semantic.splats import Splat, plain_splat
 
 
@@ -88,21 +88,18 @@ def loop_source_fixes(site: FailureSite) -> Iterator[CauseFix]:
         return
     source = iteration.source.unwrapped
     splat = plain_splat(source)
-    if splat is None or splat.role not in (SplatRole.LIST, SplatRole.SINGLE):
-        return
     # Give up after several steps, because the attribute may belong to any of them.
     # For example, in `[for s in x[*].nic.ip : s.zone]`, `zone` may be an attribute of `nic`.
-    if len(splat.site.each_steps) != 1:
-        return
-    reads = list(element_reads(source))
-    if not any(read.step is site.step for read in reads):
+    if splat is None or len(splat.site.each_steps) != 1:
         return
 
-    # Each use of the element has to fail today, because the fix would change the value of a use that works.
+    # Each use of the element has to be a read that fails, because the fix would change the value of a use that works.
     # For example, `[for d in x[*].name : [d, d.size]]` needs `d` to be a name.
+    reads = list(element_reads(source))
     old_element = source.value().each
     if count_element_uses(source) > len(reads) or any(old_element.member(read.name) for read in reads):
         return
+    # Require known attributes, because validation lets any name pass on a resource.
     new_element = element(splat.source_value, splat.role)
     if not all(read.name in attribute_names(new_element) for read in reads):
         return

@@ -101,6 +101,18 @@ locals { a = [for host in var.hosts[*].name : [host.port, host.zone]] }
 #>                                             ^^^^^^^^^ warning unknown-attribute: `host` is a string, so it has no `port`
 #>                                                        ^^^^^^^^^ warning unknown-attribute: `host` is a string, so it has no `zone`
 
+locals { a = [for w in aws_instance.web[*].id : w.nonsense] }
+#>                                              ^^^^^^^^^^ error unknown-attribute: `w` is a string, so it has no `nonsense`
+
+### No fix for a mistake in the key
+resource "aws_instance" "a" {
+  dynamic "ebs_block_device" {
+    for_each = var.hosts[*].name
+    content { device_name = ebs_block_device.key.label }
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `ebs_block_device.key` is a number, so it has no `label`
+  }
+}
+
 ### No fix after several steps
 locals { a = [for host in var.hosts[*].nics[0].ip : host.port] }
 #>                                                  ^^^^^^^^^ warning unknown-attribute: `host` is a string, so it has no `port`
