@@ -11,7 +11,9 @@ SETUP = 'resource "terraform_data" "setup" {\n  triggers_replace = "terraform_da
 
 def test_no_command_removes_the_quotes(splat_ls):
     splat_ls.write({"main.tf": WEB + SETUP})
-    assert "help: Use `terraform_data.web[*].id`" in splat_ls("check").out
+    printed = splat_ls("check").out
+    assert "help: Use `terraform_data.web[*].id`" in printed
+    assert "note: `terraform_data.web` is declared at main.tf:1:1" in printed
     assert splat_ls("fix --unsafe").status == 0
     assert splat_ls.read("main.tf") == WEB + SETUP
 

@@ -84,7 +84,7 @@ locals {
         if not _takes_references(attribute):
             return
         for template, string in attribute.nodes(Template):
-            text = _text_with_star(template)
+            text = _possible_code(template)
             code = _parse_code(text) if text else None
             if code is None:
                 continue
@@ -99,8 +99,8 @@ locals {
                 )
 
 
-def _text_with_star(template: Template) -> str:
-    """Returns the text of a quoted string that has a star and no interpolation. Otherwise, returns an empty string.
+def _possible_code(template: Template) -> str:
+    """Returns the text of a quoted string that has a `.*` or `[*`, and no interpolation. Otherwise, returns "".
 
     What's left of a mistyped interpolation is removed, so `"$x.*.id"` and `"{x.*.id}"` both give `x.*.id`.
     """
@@ -135,6 +135,7 @@ def _splatted_address(code: Expression, string: NodeContext) -> str | None:
     """Returns the address of the first declaration that `code` applies a splat to. `string` has `code` as its text."""
     for node in walk(code):
         if isinstance(node, Traversal):
+            # Only the first star follows the declaration. A later one follows an attribute, as in `x[*].nics[*]`.
             for site in splat_sites(node)[:1]:
                 if address := _source_address(site, string):
                     return address

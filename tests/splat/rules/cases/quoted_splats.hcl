@@ -169,6 +169,11 @@ locals { a = join(",", "var.hosts[*].name") }
 #>                     ^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
 #> manual: Use `var.hosts[*].name`
 
+### An invalid splat beside the string comes first
+locals { a = concat(["var.hosts.*.name"], var.hosts.[*].name) }
+#>                                        ^^^^^^^^^^^^^^^^^^ error invalid-splat: Invalid splat syntax
+#> safe: Use `var.hosts[*].name`
+
 ### No other rule checks a literal with a star
 resource "aws_lb" "a" { subnets = "terraform_data.typo.*.id" }
 
@@ -207,6 +212,7 @@ locals {
   c   = "var.on.*.txt"
   d   = "var.host.name.*.example.com"
   e   = "var.stage.*.example.com"
+  f   = "local.log.*.old.*.txt"
 }
 
 ### A splat in longer text
