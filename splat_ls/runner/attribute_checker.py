@@ -125,8 +125,11 @@ def _check_strings(
     placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, request: CheckRequest
 ) -> list[Finding]:
     """Returns the findings of each `StringRule`. A literal is only parsed if it may spell a splat."""
+    _, _, after_first_quote = placed.attribute.text.partition('"')
+    if not may_spell_splat(after_first_quote):
+        return []
     # Skip an attribute with an invalid splat such as `x.[*]`, because no other fix can be validated there.
-    if not may_spell_splat(placed.attribute.text) or placed.attribute.has_invalid_splat:
+    if placed.attribute.has_invalid_splat:
         return []
     string_rules = [rule for rule in rules if isinstance(rule, StringRule) and rule.is_on(settings)]
 
