@@ -60,13 +60,22 @@ terraform_ls:stop()
 passes("alone after it stops", is_alone)
 
 open_module()
-attach("tofu_ls", { "opentofu", "opentofu-vars", "terraform" })
+local tofu_ls = attach("tofu_ls", { "opentofu", "opentofu-vars", "terraform" })
 passes("alongside a server that attaches first", is_alongside)
 passes_in("alongside.tofu", BROKEN, is_alongside)
 passes_in("alone.tfvars", { "zones = [1 2]" }, has_syntax_error)
 client().settings = { ["splat-ls"] = { rules = { ["legacy-index"] = "off" } } }
 client():notify("workspace/didChangeConfiguration", { settings = client().settings })
 passes("still alongside after other settings change", function() return #vim.diagnostic.get(0) == 0 end)
+
+-- Stop the server before the other one leaves, as happens when Neovim quits.
+local stopped = client()
+local is_notified = false
+stopped:stop()
+stopped.notify = function(_, method) is_notified = is_notified or method == "workspace/didChangeConfiguration" end
+vim.lsp.buf_detach_client(0, tofu_ls.id)
+require("splat_ls.settings").refresh()
+passes("a stopped server gets no settings", function() return not is_notified end)
 
 vim.lsp.config("splat_ls", {
   init_options = { standalone = true },

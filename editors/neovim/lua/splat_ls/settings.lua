@@ -67,7 +67,10 @@ end
 -- Has each server ask for its settings again if its defaults have changed.
 function M.refresh()
   for _, client in ipairs(vim.lsp.get_clients({ name = "splat_ls" })) do
-    if sent[client.id] and not vim.deep_equal(sent[client.id], defaults_for(client)) then
+    local has_changed = sent[client.id] and not vim.deep_equal(sent[client.id], defaults_for(client))
+    -- Skip a stopped server, because writing to its closed pipe kills Neovim with SIGPIPE while Neovim quits.
+    -- For example, `:qall` stops both servers, and terraform-ls then detaches.
+    if has_changed and not client:is_stopped() then
       client:notify("workspace/didChangeConfiguration", { settings = vim.NIL })
     end
   end
