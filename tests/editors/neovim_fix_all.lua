@@ -1,4 +1,4 @@
--- `:LspSplatLsFixAll` with a server that's starting, dead, or withholds its fixes: nvim -c 'luafile neovim_fix_all.lua'
+-- Both fix commands with a server that's starting, dead, or withholds its fixes: nvim -c 'luafile neovim_fix_all.lua'
 --
 -- Neovim only reads the server's messages while something waits. So a server is still starting after `open`.
 
@@ -23,6 +23,12 @@ local function open(name, text)
   return vim.iter(children):find(function(child) return not vim.list_contains(earlier, child) end)
 end
 
+-- Kills the server once it has been sent a request, and before it can answer.
+local function kill_at_next_request(server)
+  vim.uv.kill(server, "sigstop")
+  vim.api.nvim_create_autocmd("LspRequest", { once = true, callback = function() vim.uv.kill(server, "sigkill") end })
+end
+
 -- Runs a command, and returns the time limit of each of its waits.
 -- The test sets the real limit and the clock, so that a slow machine can't cause a timeout. Each wait takes 2 seconds.
 local function run(command, timeout_ms)
@@ -32,7 +38,11 @@ local function run(command, timeout_ms)
   vim.uv.hrtime = function() return #limits * 2e9 end
   vim.wait = function(limit, ...)
     table.insert(limits, limit)
-    return wait(timeout_ms or 60000, ...)
+    local has_ended, code = wait(timeout_ms or 60000, ...)
+    if not has_ended and not timeout_ms then
+      table.insert(warnings, "unexpected timeout")
+    end
+    return has_ended, code
   end
   vim.cmd(command)
   vim.wait = wait
@@ -99,8 +109,7 @@ run("LspSplatLsFixAll")
 passes_with("the command gives the reason each time", LEGACY, { STRAY, STRAY })
 vim.fn.setline(2, "")
 
-vim.uv.kill(server, "sigstop")
-vim.api.nvim_create_autocmd("LspRequest", { once = true, callback = function() vim.uv.kill(server, "sigkill") end })
+kill_at_next_request(server)
 run("write")
 passes_with("a warning if the server dies during the request", LEGACY, { "main.tf: the server has stopped" })
 run("write")
@@ -113,6 +122,18 @@ passes_with("the command says that there's no server", LEGACY, {
 vim.uv.kill(open("main.tf", LEGACY), "sigkill")
 run("write")
 passes_with("a warning if the server dies while it starts", LEGACY, { "main.tf: the server has stopped" })
+
+server = open("main.tf", FIXED)
+run("write") -- Waits for the start, which defines the workspace command.
+vim.fn.setline(1, LEGACY)
+kill_at_next_request(server)
+run("LspSplatLsFixWorkspace")
+passes_with("the workspace command returns if the server dies", LEGACY, { "the workspace: the server has stopped" })
+vim.cmd("edit!")
+run("write")
+vim.fn.setline(1, LEGACY)
+run("LspSplatLsFixWorkspace")
+passes_with("the workspace command works after a restart", FIXED, {})
 
 vim.lsp.config("splat_ls", { settings = { ["splat-ls"] = { rules = { ["legacy-splat"] = "off" } } } })
 open("main.tf", LEGACY)

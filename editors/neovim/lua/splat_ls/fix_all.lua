@@ -1,14 +1,13 @@
 -- `:LspSplatLsFixAll`
 
 local send_text = require("splat_ls.send_text")
+local wait = require("splat_ls.wait")
 
 -- The limit for the server's start and its answer together.
 local TIMEOUT_MS = 5000
 
 -- The files that can have safe fixes. The file type isn't enough, because `hcl` also covers `terragrunt.hcl`.
 local SUFFIXES = { ".tf", ".tofu", ".tftest.hcl", ".tofutest.hcl" }
-
-local STOPPED = "the server has stopped"
 
 -- Warn instead of raising an error, because an error in `BufWritePre` would cancel the write.
 -- Schedule the warning, because the message of `:write` would replace an earlier one.
@@ -27,23 +26,11 @@ local function find_client()
   return vim.iter(clients):find(function(client) return not client:is_stopped() end)
 end
 
--- Waits until `condition` holds. Returns nil if it does, or else the reason why the wait has ended.
-local function wait(client, deadline_ms, condition)
-  local remaining_ms = math.max(deadline_ms - now_ms(), 0)
-  local _, code = vim.wait(remaining_ms, function() return condition() or client:is_stopped() end, 10)
-  if condition() then
-    return nil
-  elseif client:is_stopped() then
-    return STOPPED
-  end
-  return code == -1 and "the server took too long" or "the request was canceled"
-end
-
 -- Returns the action "fix all" for the current buffer, or nil if there's nothing to fix.
 -- After a failure, returns nil and the reason.
 local function request_action(client)
   local deadline_ms = now_ms() + TIMEOUT_MS
-  local failure = wait(client, deadline_ms, function() return client.initialized end)
+  local failure = wait.for_start(client, TIMEOUT_MS)
   if failure then
     return nil, failure
   end
@@ -51,23 +38,9 @@ local function request_action(client)
   send_text(client, vim.api.nvim_get_current_buf())
   local params = vim.lsp.util.make_range_params(0, client.offset_encoding)
   params.context = { only = { "source.fixAll.splat-ls" }, diagnostics = {} }
-  -- Avoid `request_sync`, because it keeps waiting after the server has died, and then reports a timeout.
-  local response
-  local is_sent, id = client:request("textDocument/codeAction", params, function(err, result)
-    response = { err = err, result = result }
-  end)
-  if not is_sent then
-    return nil, STOPPED
-  end
-  failure = wait(client, deadline_ms, function() return response ~= nil end)
-  if failure then
-    client:cancel_request(id)
-    return nil, failure
-  end
-  if response.err then
-    return nil, response.err.message
-  end
-  return vim.tbl_get(response, "result", 1)
+  local remaining_ms = math.max(deadline_ms - now_ms(), 0)
+  local actions, reason = wait.for_request(client, "textDocument/codeAction", params, remaining_ms)
+  return actions and actions[1], reason
 end
 
 -- Applies the safe fixes of the current buffer, and only returns once the buffer has changed.

@@ -4,6 +4,7 @@
 -- So the command blocks typing, and edits are refused if a buffer may differ from the server's text.
 
 local send_text = require("splat_ls.send_text")
+local wait = require("splat_ls.wait")
 
 local TIMEOUT_MS = 10 * 60 * 1000
 
@@ -29,10 +30,9 @@ function M.run(client)
   vim.cmd.redraw()
   send_buffers(client)
   local params = { command = "splat-ls.fixAllInWorkspace" }
-  local response, failure = client:request_sync("workspace/executeCommand", params, TIMEOUT_MS)
-  if not response or response.err then
-    local reason = response and response.err.message or failure or "the server has stopped"
-    vim.notify("splat-ls didn't fix the workspace: " .. reason, vim.log.levels.WARN)
+  local _, failure = wait.for_request(client, "workspace/executeCommand", params, TIMEOUT_MS)
+  if failure then
+    vim.notify("splat-ls didn't fix the workspace: " .. failure, vim.log.levels.WARN)
   end
 end
 
