@@ -109,7 +109,7 @@ def test_a_splat_that_does_not_parse_is_mentioned(splat_ls):
     splat_ls.write({"a.tf": "locals {\n  a = x.y[*]id\n}\n"})
     ran = splat_ls("fix")
     assert ran.status == 0
-    assert ran.err.startswith("warning: a.tf:2: A `.` is missing before `id`")
+    assert ran.err.startswith("warning: a.tf:2: Unexpected `id`. A `.` may be missing")
 
 
 def test_standard_input_is_printed(splat_ls: CommandLine) -> None:

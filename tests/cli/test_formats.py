@@ -128,7 +128,7 @@ def test_sarif_names_what_was_not_checked(splat_ls, report):
     (notification,) = invocation["toolExecutionNotifications"]
     assert not invocation["executionSuccessful"]
     assert notification["level"] == "error"
-    assert notification["message"]["text"].startswith("a.tf:2: A `.` is missing before `id`")
+    assert notification["message"]["text"].startswith("a.tf:2: Unexpected `id`. A `.` may be missing")
     location = notification["locations"][0]["physicalLocation"]
     assert location == {"artifactLocation": {"uri": "a.tf"}, "region": {"startLine": 2}}
 

@@ -108,11 +108,12 @@ def _reason(text: str, token: Token, before: Sequence[Token], fitting: Collectio
     if reason := why_invalid(word):
         return reason + _expected(fitting)
     quoted = word if len(word) <= _MAX_QUOTED else f"{word[:_MAX_QUOTED]}…"
+    reason = f"Unexpected `{quoted}`{_expected(fitting)}"
     if _may_lack_dot(token, before):
-        # Also name a separator that would fit, because the name may start the next value: `concat(x[*]var.y)`.
-        separators = [_EXPECTED[token_type] for token_type in ("COMMA", "COLON") if token_type in fitting]
-        return f"A {' or '.join(['`.`', *separators])} is missing before `{quoted}`"
-    return f"Unexpected `{quoted}`{_expected(fitting)}"
+        # The dot is only a guess, because other mistakes look the same.
+        # For example, `"${x[0]_web"` lacks a `}`.
+        return f"{reason}. A `.` may be missing"
+    return reason
 
 
 def _may_lack_dot(token: Token, before: Sequence[Token]) -> bool:
