@@ -13,7 +13,11 @@ from typing import Any, Final
 
 from splat_ls.hcl.value.number import Number
 
-_SPACES: Final = " \t\n\v\f\r"
+_SPACES: Final = (
+    " \t\n\v\f\r\u0085\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a"
+    "\u2028\u2029\u202f\u205f\u3000"
+)
+"""The characters that `trimspace` removes. Python's `strip()` would also remove U+001C to U+001F."""
 _VERB: Final = re.compile("(%%|%s|%v|%0[1-9]d|%d)")
 _MAX_RANGE: Final = 1024
 _MAX_TEXT: Final = 100_000
@@ -168,7 +172,7 @@ FUNCTIONS: Final[Mapping[str, Callable[..., Any]]] = {
     "title": _plain(_title),
     "trim": lambda text, characters: text.strip(characters) if characters else text,
     "trimprefix": str.removeprefix,
-    "trimspace": _plain(lambda text: text.strip(_SPACES)),
+    "trimspace": lambda text: text.strip(_SPACES),
     "trimsuffix": str.removesuffix,
     "upper": _plain(str.upper),
 }

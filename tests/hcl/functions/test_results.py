@@ -1,4 +1,4 @@
-"""The results of the functions on networks, and of `formatlist`."""
+"""The results of the functions on networks, and of `formatlist` and `trimspace`."""
 
 from __future__ import annotations
 
@@ -26,6 +26,10 @@ RESULTS = {
     'formatlist("%s", "a")': ["a"],
     'formatlist("%s%s", [], "a")': [],
     'formatlist("%s%s", ["a"], ["a", "b"])': "fails",
+    r'trimspace("\u00a0a\u00a0b\u00a0")': "a\u00a0b",
+    r'trimspace("\u0085 a\r\n")': "a",
+    r'trimspace("\u3000\u00e9\u2028")': "\u00e9",
+    r'trimspace("\u001ca\u200b")': "\u001ca\u200b",
 }
 PREFIXES = [
     "10.1.2.3/16", "10.0.0.0/31", "10.0.0.1/32", "0.0.0.0/0", "0.0.0.0/8", "255.255.255.0/24", "010.0.0.0/8",
@@ -51,5 +55,6 @@ def test_the_engine_agrees():
             calls.append(f'cidrsubnets("{prefix}", {first}, {second}, {first})')
     for template, first, second in product(["%s%v", "%d%s", "%s"], FORMATTED, FORMATTED):
         calls.append(f'formatlist("{template}", {first}, {second})')
+    calls += [f'trimspace("\\u{code:04x}a\\u{code:04x}")' for code in range(0x10000) if chr(code).isspace()]
     answers = zip(calls, ask(calls), strict=True)
     assert {call: claim for call, answer in answers if (claim := false_claim(call, Scope(), answer))} == {}
