@@ -239,9 +239,10 @@ locals {
   a = { "var.hosts[*].name" = 1, ("var.hosts[*].port") = 2 }
   b = local.a["var.hosts[*].name"]
   c = "$${var.hosts[*].name}"
-  d = <<-EOT
+  d = ["x", <<-EOT
     var.hosts[*].name
   EOT
+  ]
 }
 
 ### Places that take no such reference
