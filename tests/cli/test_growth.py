@@ -74,6 +74,26 @@ def test_looking_up_an_address_only_visits_its_files(monkeypatch):
     assert calls_for(40) < 4.5 * calls_for(10)
 
 
+@pytest.mark.parametrize(
+    ("block", "element"),
+    [
+        ('output "a" {\n value = [for o in var.hosts[*].name : {\nREADS}]\n}\n', "o"),
+        ('resource "a" "b" {\n dynamic "o" {\n for_each = var.hosts[*].name\n content {\nREADS}\n}\n}\n', "o.value"),
+    ],
+    ids=["for", "dynamic"],
+)
+@pytest.mark.parametrize("step", ["count_element_uses", "try_fix"])
+def test_the_failing_reads_of_a_loop_share_the_work_for_its_repair(splat_ls, block, element, step):
+    hosts = 'variable "hosts" { type = list(object({ name = string, ip = string })) }\n'
+    reads = "".join(f"ip{n} = {element}.ip\n" for n in range(10))
+    splat_ls.write({"main.tf": hosts + block.replace("READS", reads)})
+
+    def run():
+        assert splat_ls("check -j1").out.count("help: Use `var.hosts` ") == 10
+
+    assert calls_in(run, name=step) == 1
+
+
 def check_chain(splat_ls, name):
     """Checks that the calls to `name` are linear in the length of a chain of locals, which each have a finding."""
 

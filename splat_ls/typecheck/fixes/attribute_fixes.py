@@ -23,6 +23,7 @@ from splat_ls.lint.fixes.indexes import movable_indexes, move_one_index
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.fixes.skipped_key_fixes import map_key_fixes, own_map_element
 from splat_ls.lint.heuristics.typos import attribute_names, is_other_short_word, similar_attribute
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import Iteration, binding_iteration, iterations
 from splat_ls.terraform.semantic.element_reads import count_element_uses, element_reads
 from splat_ls.terraform.semantic.splat_site import element
@@ -95,13 +96,13 @@ def loop_source_fixes(site: FailureSite) -> Iterator[CauseFix]:
 
     # Each use of the element has to be a read that fails, because the fix would change the value of a use that works.
     # For example, `[for d in x[*].name : [d, d.size]]` needs `d` to be a name.
-    reads = list(element_reads(source))
+    names = _names_read(source)
     old_element = source.value().each
-    if count_element_uses(source) > len(reads) or any(old_element.member(read.name) for read in reads):
+    if not names or any(old_element.member(name) for name in names):
         return
     # Require known attributes, because validation lets any name pass on a resource.
     new_element = element(splat.source_value, splat.role)
-    if not all(read.name in attribute_names(new_element) for read in reads):
+    if not names.issubset(attribute_names(new_element)):
         return
 
     # A set or a single object keeps its star, so that the loop still gets a list.
@@ -110,6 +111,20 @@ def loop_source_fixes(site: FailureSite) -> Iterator[CauseFix]:
         yield CauseFix(source, replace_node(source, splat.source_code))
     else:
         yield CauseFix(source, replace_node(source, f"{splat.source_code}[*]"))
+
+
+def _names_read(source: NodeContext) -> frozenset[str]:
+    """Returns the attributes that a loop over `source` reads from its element. Empty if the element has another use."""
+
+    def search(_: AttributeContext) -> frozenset[str]:
+        reads = list(element_reads(source))
+        if count_element_uses(source) > len(reads):
+            return frozenset()
+        return frozenset(read.name for read in reads)
+
+    # Cache the search, because each failing read needs the result.
+    # `search` needs no fresh context, because it evaluates nothing.
+    return source.attribute.cached((_names_read, source.node.start, source.node.end), search)
 
 
 def _with_value(site: FailureSite) -> Fix | None:
