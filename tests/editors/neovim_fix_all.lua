@@ -88,12 +88,22 @@ for _, name in ipairs({ "terragrunt.hcl", "notes.txt" }) do
   passes_with("saving " .. name .. " is silent", LEGACY, {})
 end
 
+local TOO_LONG = "main.tf: the server took too long"
 local server = open("main.tf", LEGACY)
 vim.uv.kill(server, "sigstop")
 run("write", 0)
+local second_save_limits = run("write", 0)
+run("LspSplatLsFixAll", 0)
 vim.uv.kill(server, "sigcont")
-passes_with("a warning if the start takes too long", LEGACY, { "main.tf: the server took too long" })
+passes_equal("a start that takes too long only delays one save", second_save_limits, {})
+passes_with("each try says why it failed", LEGACY, { TOO_LONG, "main.tf: the server is still starting", TOO_LONG })
+run("LspSplatLsFixAll")
+passes_with("the command works once that server has started", FIXED, {})
+vim.fn.setline(1, LEGACY)
+run("write")
+passes_with("a save works too", FIXED, {})
 
+vim.fn.setline(1, LEGACY)
 vim.bo.modifiable = false
 run("write")
 run("LspSplatLsFixAll")
@@ -122,6 +132,15 @@ passes_with("the command says that there's no server", LEGACY, {
 vim.uv.kill(open("main.tf", LEGACY), "sigkill")
 run("write")
 passes_with("a warning if the server dies while it starts", LEGACY, { "main.tf: the server has stopped" })
+
+server = open("main.tf", LEGACY)
+vim.uv.kill(server, "sigstop")
+run("write", 0)
+vim.uv.kill(server, "sigkill")
+assert(vim.wait(60000, function() return #vim.lsp.get_clients({ bufnr = 0, _uninitialized = true }) == 0 end))
+vim.cmd("edit")
+run("write")
+passes_with("a save waits for the server that replaces a stuck one", FIXED, { TOO_LONG })
 
 server = open("main.tf", FIXED)
 run("write") -- Waits for the start, which defines the workspace command.

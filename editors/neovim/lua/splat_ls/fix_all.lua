@@ -9,6 +9,9 @@ local TIMEOUT_MS = 5000
 -- The files that can have safe fixes. The file type isn't enough, because `hcl` also covers `terragrunt.hcl`.
 local SUFFIXES = { ".tf", ".tofu", ".tftest.hcl", ".tofutest.hcl" }
 
+-- The IDs of the clients that didn't start while the command waited.
+local slow_clients = {}
+
 -- Warn instead of raising an error, because an error in `BufWritePre` would cancel the write.
 -- Schedule the warning, because the message of `:write` would replace an earlier one.
 local warn = vim.schedule_wrap(function(file, reason)
@@ -32,6 +35,7 @@ local function request_action(client)
   local deadline_ms = now_ms() + TIMEOUT_MS
   local failure = wait.for_start(client, TIMEOUT_MS)
   if failure then
+    slow_clients[client.id] = true
     return nil, failure
   end
 
@@ -66,6 +70,10 @@ return function()
   local client = find_client()
   if not client then
     return report_obstacle("no server is attached. See :checkhealth splat_ls")
+  end
+  -- Let a server's start delay only one save, because the start may never end.
+  if is_in_autocommand and slow_clients[client.id] and not client.initialized then
+    return warn(file, "the server is still starting")
   end
   local action, failure = request_action(client)
   if failure then
