@@ -1,6 +1,6 @@
 // "Fix All in File" either fixes the file or says why not, whatever else happens while the server works.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { colored, runCommand, squiggle, step, waitForWatcher, withWorkbench } from "./workbench.mjs";
@@ -176,6 +176,23 @@ await withWorkbench({ vsix, module, pictures, settings, keybindings }, async (pa
   await press("Control+Z");
   await expectText(OLD);
   step("the message if the server dies, and the next try");
+
+  const stuck = serverId();
+  process.kill(stuck, "SIGSTOP");
+  try {
+    await press("F6");
+    await waitForCommands();
+    await runCommand(page, "Restart Server");
+    await expectMessage("Nothing was fixed, because splat-ls has stopped. Try again.", "restarted");
+    await press("F6");
+    await expectText(FIXED);
+  } finally {
+    // Use `kill`, because `process.kill` throws if the extension has already killed the server.
+    spawnSync("kill", ["-KILL", String(stuck)]);
+  }
+  await press("Control+Z");
+  await expectText(OLD);
+  step("a restart ends the request to a stuck server, and the next try works");
 
   await press("Control+Home");
   await fixWhilePressing("Enter");

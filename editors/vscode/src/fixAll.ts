@@ -1,7 +1,8 @@
 /** The command "Fix All in File". */
 
 import * as vscode from "vscode";
-import type { CodeAction, CodeActionParams, LanguageClient } from "vscode-languageclient/node";
+import type { CodeAction, CodeActionParams } from "vscode-languageclient/node";
+import type { SplatClient } from "./languageClient";
 
 /**
  * Applies the safe fixes of a file, or tells the user why nothing was fixed.
@@ -9,7 +10,7 @@ import type { CodeAction, CodeActionParams, LanguageClient } from "vscode-langua
  * This asks the server directly, because VS Code cancels its own request for actions when it updates the light bulb.
  * For example, `editor.action.sourceAction` can silently do nothing just after the user has pressed Enter.
  */
-export async function fixAllInFile(client: LanguageClient, editor: vscode.TextEditor): Promise<void> {
+export async function fixAllInFile(client: SplatClient, editor: vscode.TextEditor): Promise<void> {
   const document = editor.document;
   const version = document.version;
   const action = await requestAction(client, document);
@@ -39,14 +40,14 @@ async function applyEdits(editor: vscode.TextEditor, edits: vscode.TextEdit[]): 
   return isAccepted && editor.document.version !== version;
 }
 
-async function requestAction(client: LanguageClient, document: vscode.TextDocument): Promise<CodeAction | undefined> {
+async function requestAction(client: SplatClient, document: vscode.TextDocument): Promise<CodeAction | undefined> {
   const start = { line: 0, character: 0 };
   const params: CodeActionParams = {
     textDocument: client.code2ProtocolConverter.asTextDocumentIdentifier(document),
     range: { start, end: start },
     context: { diagnostics: [], only: ["source.fixAll.splat-ls"] },
   };
-  const actions = await client.sendRequest<CodeAction[] | null>("textDocument/codeAction", params);
+  const actions = await client.requestUnlessStopped<CodeAction[] | null>("textDocument/codeAction", params);
   return actions?.[0];
 }
 
