@@ -125,11 +125,7 @@ def _check_strings(
     placed: PlacedAttribute, module: Module, rules: Sequence[Rule], settings: Settings, request: CheckRequest
 ) -> list[Finding]:
     """Returns the findings of each `StringRule`. A literal is only parsed if it may spell a splat."""
-    _, _, after_first_quote = placed.attribute.text.partition('"')
-    if not may_spell_splat(after_first_quote):
-        return []
-    # Skip an attribute with an invalid splat such as `x.[*]`, because no other fix can be validated there.
-    if placed.attribute.has_invalid_splat:
+    if not _may_quote_splat(placed):
         return []
     string_rules = [rule for rule in rules if isinstance(rule, StringRule) and rule.is_on(settings)]
 
@@ -138,6 +134,15 @@ def _check_strings(
         return _findings(attribute, found, rules, settings, request)
 
     return _in_environments(AttributeContext.of(module, placed), check, rules, request)
+
+
+def _may_quote_splat(placed: PlacedAttribute) -> bool:
+    """Returns whether an attribute is worth checking with a `StringRule`."""
+    _, _, after_first_quote = placed.attribute.text.partition('"')
+    if not may_spell_splat(after_first_quote):
+        return False
+    # Skip an attribute with an invalid splat such as `x.[*]`, because no other fix can be validated there.
+    return not placed.attribute.has_invalid_splat
 
 
 def _in_environments(
@@ -200,7 +205,23 @@ def check_attribute(
     # Nor does a rule that's only off with its group.
     disabled = off.intersection(settings.rules) - settings.unselected
     found = [reported for reported in found if reported.child_code not in disabled]
-    return _findings(attribute, found, rules, settings, request, mistakes=mistakes)
+    findings = _findings(attribute, found, rules, settings, request, mistakes=mistakes)
+    if not mistakes or not _may_quote_splat(attribute.placed):
+        return findings
+    return _without_fixes_at_strings(findings, attribute, [rule for rule in rules if rule.code not in disabled])
+
+
+def _without_fixes_at_strings(
+    findings: Sequence[Finding], attribute: AttributeContext, rules: Sequence[Rule]
+) -> list[Finding]:
+    """Drops the fixes of each finding on exactly a string that a `StringRule` reports.
+
+    Such a fix would make the mistake pass a plan. For example, `["x[*].id"]` is a list, but only of text.
+    A finding around the string keeps its fixes, because the code may still need them once the quotes are gone.
+    """
+    string_rules = [rule for rule in rules if isinstance(rule, StringRule)]
+    strings = {_span(violation) for rule in string_rules for violation in rule.check(attribute)}
+    return [replace(finding, fixes=(), guesses=()) if finding.span in strings else finding for finding in findings]
 
 
 def _findings(

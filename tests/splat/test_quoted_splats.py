@@ -109,3 +109,31 @@ def test_the_hover_around_the_string_names_no_mistake(tmp_path):
     hover = file.ask("hover", file.text.index("for i"))["contents"]["value"]
     assert hover.startswith("A list")
     assert "meant" not in hover
+
+
+CALL = {
+    "main.tf": WEB + 'module "app" {\n  source = "./app"\n  ids    = "terraform_data.web.*.id"\n}\n',
+    "app/main.tf": 'variable "ids" { type = list(string) }\n',
+}
+IN_BRACKETS = '["terraform_data.web.*.id"]'
+
+
+@pytest.mark.parametrize("options", ["", "--select type-mismatch", "--select typecheck"])
+def test_a_string_in_place_of_a_list_is_not_told_to_add_brackets(splat_ls, options):
+    splat_ls.write(CALL)
+    printed = splat_ls(f"check {options}").out
+    assert "error[type-mismatch]" in printed
+    assert IN_BRACKETS not in printed
+
+
+def test_the_string_is_ordinary_text_if_the_rule_is_turned_off(splat_ls):
+    splat_ls.write({**CALL, ".splat-ls.toml": 'rules.quoted-splat = "off"\n'})
+    assert f"help: Use `{IN_BRACKETS}`" in splat_ls("check").out
+
+
+def test_the_hover_does_not_add_brackets_either(tmp_path):
+    loop = 'locals {\n  a = [for id in concat(["a"], "terraform_data.web.*.id") : upper(id)]\n}\n'
+    file = Editor(tmp_path).open("main.tf", WEB + loop)
+    hover = file.ask("hover", file.text.index("for id"))["contents"]["value"]
+    assert hover.startswith("Fails")
+    assert "meant" not in hover

@@ -162,10 +162,24 @@ resource "terraform_data" "a" {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
 }
 
-### A string that fails keeps its other finding
+### A string that fails keeps its other finding, but without a fix
+locals { a = concat(var.names, ("var.hosts.*.name"), "other") }
+#>                              ^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#>                              ^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> manual: Use `var.hosts[*].name`
+
+resource "aws_instance" "a" { security_groups = ("var.hosts.*.name") }
+#>                                               ^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#>                                               ^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> manual: Use `var.hosts[*].name`
+
+resource "terraform_data" "a" { for_each = "var.hosts.*.name" }
+#>                                         ^^^^^^^^^^^^^^^^^^ error type-mismatch: `for_each` takes a map or set, not a string
+#>                                         ^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> guess: Use `var.hosts[*].name` (needs a second fix)
+
 locals { a = join(",", "var.hosts[*].name") }
 #>                     ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list, not a string
-#> guess: Use `["var.hosts[*].name"]` (a list of one)
 #>                     ^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
 #> manual: Use `var.hosts[*].name`
 
