@@ -109,6 +109,11 @@ test("what was probably meant keeps its warning", async () => {
   await page.locator("#here h2", { hasText: "Probably meant (sorted by key)" }).waitFor();
 });
 
+test("what was probably meant names other code that it replaces", async () => {
+  await setText(page, 'hosts = [{ ip = "a" }]\nall = [local.hosts]\nips = local.all[*].ip');
+  await page.locator("#here h2", { hasText: "Probably meant, instead of [local.hosts] in local.all" }).waitFor();
+});
+
 test("attributes are completed", async () => {
   await setText(page, 'resource "aws_instance" "web" {\n  count = 2\n}\n\nlocals {\n}');
   await page.locator(".cm-line", { hasText: "locals {" }).click();

@@ -14,8 +14,8 @@ const SHOWN_FINDINGS = 100;
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
 const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
-/** The words before a repair. They include its warnings, as in "Probably meant (sorted by key)". */
-const REPAIR_LABEL = /Probably meant(?: \([^()]*\))?(?=:$)/;
+/** The words before a repair. They include its warnings and its place, as in "Probably meant (sorted by key), instead of `x[*]`". */
+const REPAIR_LABEL = /Probably meant(?: \([^()]*\))?(?:, .*)?(?=:$)/;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -153,7 +153,7 @@ function* explanation({ sentence = "", code, repair, results = [] }: Meaning, vi
   }
   // A fix's button shows the repair, too. But next to what a legacy splat means, its `for` shows the difference.
   if (repair !== undefined && (code !== undefined || fixes.length === 0)) {
-    yield element("h2", "", repair.label);
+    yield element("h2", "", ...inline(repair.label));
     yield element("pre", "", colored(repair.code));
   }
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
