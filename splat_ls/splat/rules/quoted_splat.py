@@ -56,7 +56,8 @@ class QuotedSplat(StringRule):
     This rule only reports a splat of something that your module declares. If you do mean the text, as in a regular
     expression, add an ignore comment.
 
-    `fix` changes nothing, even with `--unsafe`, because a trigger that starts to work can replace a resource.
+    `fix` changes nothing, even with `--unsafe`. Removing the quotes changes the value, and a new value in an argument
+    such as `triggers_replace` replaces the resource.
     """
 
     code = "quoted-splat"
