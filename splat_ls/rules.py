@@ -18,6 +18,7 @@ from splat_ls.splat.rules.prefer_splat import PreferSplat
 from splat_ls.splat.rules.quoted_splat import QuotedSplat
 from splat_ls.splat.rules.single_value_splat import SingleValueSplat
 from splat_ls.splat.rules.splat_in_string import SplatInString
+from splat_ls.splat.rules.splat_in_try import SplatInTry
 from splat_ls.splat.rules.splat_index import SplatIndex
 from splat_ls.typecheck.rules.count_unknown import CountUnknown
 from splat_ls.typecheck.rules.duplicate_name import DuplicateName
@@ -46,6 +47,7 @@ RULES: Final[tuple[Rule, ...]] = (
     BracketedSplat(),
     SplatInString(),
     QuotedSplat(),
+    SplatInTry(),
     ForEachList(),
     ForEachUnknown(),
     CountUnknown(),

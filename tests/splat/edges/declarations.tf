@@ -33,6 +33,16 @@ resource "terraform_data" "only" {
   input = [{ ips = ["a"] }]
 }
 
+resource "terraform_data" "on" {
+  count = var.on ? 1 : 0
+  input = 1
+}
+
+resource "terraform_data" "off" {
+  count = var.on ? 0 : 1
+  input = 1
+}
+
 resource "terraform_data" "keyed" {
   for_each = toset(["eu", "us"])
   input    = var.any_object

@@ -1,0 +1,144 @@
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Conditional, Expression, Number
+from splat_ls.hcl.syntax.used_names import UsedNames
+from splat_ls.hcl.value.guard import GuardKind
+from splat_ls.hcl.value.value import Tristate
+from splat_ls.lint.failures.failure_site import failures_at
+from splat_ls.lint.fixes.replace import replace_node
+from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.lint.messages.phrases import as_code
+from splat_ls.lint.rule import LatentRule, Violation
+from splat_ls.lint.settings import Severity
+from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.values import instances_of
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
+from splat_ls.terraform.semantic.references import definition, leading_address, whole_block
+from splat_ls.terraform.semantic.splats import Splat, evaluated_splats
+
+
+class SplatInTry(LatentRule):
+    """Splat that keeps `try` from using its fallback.
+
+    `try` only uses its fallback after an error. If a resource has no instance, its splat is just an empty list, and
+    `one` turns that into null. So with `count = var.create ? 1 : 0`, these expressions never use their fallback:
+
+        try(one(aws_kms_key.new[*].arn), var.own_key)
+        try(aws_subnet.new[*].id, var.own_subnets)
+
+    Use an index or `coalescelist`, which both fail if there's no instance:
+
+        try(aws_kms_key.new[0].arn, var.own_key)
+        try(coalescelist(aws_subnet.new[*].id), var.own_subnets)
+
+    If the fallback can fail too, end with `null`. For example, `try(x[0].id, y[0].id, null)` still works if neither
+    resource has an instance.
+
+    This rule doesn't report a constant fallback such as `null` or `""`. It also skips code that a condition, a loop,
+    `count` or `for_each` may keep from running.
+
+    `fix` changes nothing, even with `--unsafe`, because a fallback that starts to apply can replace a resource.
+    """
+
+    code = "splat-in-try"
+    severity = Severity.WARNING
+    summary = "Splat that keeps `try` from using its fallback"
+    examples = """
+variable "create" { default = true }
+variable "own_id" { type = string }
+variable "own_ids" { type = list(string) }
+
+resource "terraform_data" "new" { count = var.create ? 1 : 0 }
+
+locals {
+  a = try(one(terraform_data.new[*].id), var.own_id)  # splat-in-try: terraform_data.new[0].id
+  b = try(terraform_data.new[*].id, var.own_ids)      # splat-in-try: coalescelist(terraform_data.new[*].id)
+  c = try(terraform_data.new[0].id, var.own_id)
+  d = try(one(terraform_data.new).id, var.own_id)
+  e = try(one(terraform_data.new[*].id), null)
+  f = coalesce(one(terraform_data.new[*].id), var.own_id)
+}
+"""
+
+    def check(self, attribute: AttributeContext) -> Iterator[Violation]:
+        # Skip a test file, because each test chooses the variables that switch a block on.
+        if attribute.module.variant.test_file:
+            return
+        for splat in evaluated_splats(attribute):
+            if violation := _violation(splat):
+                yield violation
+
+
+def _violation(splat: Splat) -> Violation | None:
+    """Reports `x[*].id` or `one(x[*].id)`, if the next argument of `try` is meant for an `x` without instances."""
+    call = splat.context.consumer
+    is_in_one = isinstance(call, Call) and call.name == "one" and len(call.arguments) == 1
+    argument = splat.context.outer.parent if is_in_one else splat.context
+    fallback = _fallback(argument)
+    if fallback is None or _may_fail(splat) or _is_guarded(argument):
+        return None
+    block = whole_block(splat.context, splat.site.source)
+    if block is None or not _can_be_off(argument.module, block):
+        return None
+    # `one` fails for several instances, and the fallback may be meant for that: `count = var.on ? var.size : 0`.
+    if is_in_one and not is_switch(argument.module, block):
+        return None
+    # The fallback has to read something other than the block, because only then is a value lost.
+    # For example, `try(one(x[*].id), "")` is common, and nearly always harmless.
+    addresses = {reference.address for reference in UsedNames.of(fallback).references}
+    if addresses <= {block.address, leading_address(splat.site.source)}:
+        return None
+
+    if is_in_one:
+        result = "null"
+        repair = f"{splat.source_code}[0]{splat.each_code}"
+    else:
+        result = "`[]`"
+        # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
+        repair = f"coalescelist({splat.source_code}[*]{splat.each_code})"
+    return Violation(
+        argument,
+        f"If {as_code(splat.source_text)} has no instance, `try` returns {result}, not its fallback",
+        fixes=[replace_node(argument, repair)],
+        origin=block.address,
+    )
+
+
+def _fallback(argument: NodeContext) -> Expression | None:
+    """Returns the next argument of `try`. None if `argument` is the last one, or isn't an argument of `try`."""
+    match argument.consumer:
+        case Call(name="try", arguments=arguments, expand=False):
+            for current, following in pairwise(arguments):
+                if current is argument.outer.node:
+                    return following
+    return None
+
+
+def _may_fail(splat: Splat) -> bool:
+    """Returns whether `try` may have an error to catch, as in `x[*].disks[0]`, `x[*].tags.team` and `x.*.id[0]`."""
+    match splat.site.traversal.steps[splat.site.marker + 1 :]:
+        case () | (AttributeStep(),):
+            return bool(failures_at(splat.context))
+    return True
+
+
+def _is_guarded(argument: NodeContext) -> bool:
+    """Returns whether a condition, a loop or a repeated block may skip `argument`.
+
+    Any such guard counts, because there are too many ways to test for an instance.
+    For example, a block with `count = length(x)` is never evaluated while `x` is off.
+    """
+    return any(guard.kind is not GuardKind.CATCH and guard.holds is not Tristate.YES for guard in argument.guard)
+
+
+def _can_be_off(module: Module, block: Declaration) -> bool:
+    """Returns whether the `count` of `block` is a conditional that may choose a 0, such as `var.on ? 2 : 0`."""
+    count = definition(module, block.expression("count"))
+    if not isinstance(count, Conditional) or instances_of(module, block).length:
+        return False
+    branches = [definition(module, count.yes), definition(module, count.no)]
+    return any(isinstance(branch, Number) and branch.text == "0" for branch in branches)

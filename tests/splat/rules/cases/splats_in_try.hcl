@@ -1,0 +1,163 @@
+### One instance or none
+locals {
+  a = try(one(terraform_data.maybe[*].id), var.name)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  b = try(one(terraform_data.off[*].id), "${var.name}-key")
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.off[0].id`
+  c = try(one(terraform_data.maybe[*]), terraform_data.single)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0]`
+}
+
+### A list of instances
+resource "terraform_data" "a" { count = var.on ? 0 : var.size }
+locals { a = try(terraform_data.a[*].id, var.names) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `coalescelist(terraform_data.a[*].id)`
+
+### A legacy splat keeps its own finding and fix
+locals {
+  a = try(one(terraform_data.maybe.*.id), var.name)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.maybe[*].id`
+  b = try(terraform_data.maybe.*.id, var.names)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.maybe[*].id`
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `coalescelist(terraform_data.maybe[*].id)`
+}
+
+### Parentheses and locals change nothing
+resource "terraform_data" "a" { count = local.count }
+locals {
+  count = var.on ? 1 : (0)
+  all   = terraform_data.a
+  a     = try(("${one((local.all[*].id))}"), var.name)
+#>                ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `local.all` has no instance, `try` returns null, not its fallback
+#> manual: Use `local.all[0].id`
+}
+
+### Only the next argument counts
+locals {
+  a = try(var.tags["id"], one(terraform_data.maybe[*].id), var.name)
+#>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  b = try(one(terraform_data.maybe[*].id), one(terraform_data.off[*].id), null)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  c = try(one(terraform_data.maybe[*].id), null, var.name)
+}
+
+### Guards that are known to hold
+resource "terraform_data" "a" {
+  count = 2
+  input = [for name in ["a"] : try(one(terraform_data.maybe[*].id), name)]
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+}
+
+### A provider's argument
+provider "aws" { profile = try(one(terraform_data.maybe[*].id), var.name) }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+
+### A fix that would lose a comment is left out
+locals { a = try(one(/* new */ terraform_data.maybe[*].id), var.name) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+
+### A constant fallback
+locals {
+  a = try(one(terraform_data.maybe[*].id), null)
+  b = try(one(terraform_data.maybe[*].id), "")
+  c = try(terraform_data.maybe[*].id, [])
+  d = try(terraform_data.maybe[*].id, [for name in ["a"] : upper(name)])
+}
+
+### A fallback that only reads the same block
+locals {
+  all = terraform_data.maybe
+  a   = try(one(terraform_data.maybe[*].output), one(terraform_data.maybe[*].id))
+  b   = try(local.all[*].output, local.all[*].id)
+  c   = try(local.all[*].output, terraform_data.maybe[*].id)
+}
+
+### No fallback follows
+locals {
+  a = try(var.tags["id"], one(terraform_data.maybe[*].id))
+  b = try(one(terraform_data.maybe[*].id), var.names...)
+  c = concat(terraform_data.maybe[*].id, var.names)
+}
+
+### Under a condition or in a loop
+locals {
+  a = length(terraform_data.maybe) > 0 ? try(one(terraform_data.maybe[*].id), var.name) : var.name
+  b = [for o in terraform_data.maybe : try(one(terraform_data.maybe[*].id), var.name)]
+  c = false ? try(one(terraform_data.maybe[*].id), var.name) : ""
+}
+
+### In a repeated block
+resource "terraform_data" "a" {
+  count = length(terraform_data.maybe)
+  input = try(one(terraform_data.maybe[*].id), var.name)
+}
+resource "terraform_data" "b" {
+  for_each = var.zones
+  input    = try(one(terraform_data.maybe[*].id), each.key)
+}
+
+### A count without a branch of 0
+resource "terraform_data" "a" { count = var.size }
+resource "terraform_data" "b" { count = var.on ? 3 : 1 }
+locals {
+  a = try(terraform_data.a[*].id, var.names)
+  b = try(terraform_data.b[*].id, var.names)
+  c = try(terraform_data.enabled[*].id, var.names)
+  d = try(var.hosts[*].name, var.names)
+}
+
+### A block that's always on
+resource "terraform_data" "a" { count = local.on ? 1 : 0 }
+locals {
+  on = true
+  a  = try(one(terraform_data.a[*].id), var.name)
+}
+
+### `one` of possibly several instances
+resource "terraform_data" "a" { count = var.on ? var.size : 0 }
+locals { a = try(one(terraform_data.a[*].id), var.name) }
+
+### Several steps or an index after the star
+resource "other_thing" "a" { count = var.on ? 1 : 0 }
+locals {
+  a = try(one(other_thing.a[*].tags.team), var.name)
+  b = try(other_thing.a[*].disks[0], var.names)
+  c = try(other_thing.a[*][var.name], var.names)
+  d = try(other_thing.a[*].disks[*].id, var.names)
+  e = try(other_thing.a.*.id[0], var.name)
+#>        ^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `other_thing.a[0].id`
+}
+
+### A splat that fails keeps its advice
+locals {
+  a = try(one(terraform_data.maybe[*].inptu), var.name)
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `inptu` (the fallback hides this)
+#> update: Use `terraform_data.maybe[*].input`
+  b = try("terraform_data.maybe[*].id", var.names)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
+#> manual: Use `terraform_data.maybe[*].id`
+}
+
+### Code that fails without an instance
+locals {
+  a = try(one(terraform_data.maybe).id, var.name)
+  b = try(one(terraform_data.maybe[*]).id, var.name)
+  c = try(element(terraform_data.maybe[*].id, 0), var.name)
+  d = try(coalescelist(terraform_data.maybe[*].id), var.names)
+  e = try(one(terraform_data.maybe[*].id, ""), var.name)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `one` takes 1 argument, not 2 (the fallback always wins)
+}
