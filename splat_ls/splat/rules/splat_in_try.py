@@ -19,6 +19,7 @@ from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.references import definition, leading_address, whole_block
 from splat_ls.terraform.semantic.splats import Splat, evaluated_splats
+from splat_ls.terraform.semantic.undeclared import resolves_names
 
 
 class SplatInTry(LatentRule):
@@ -65,11 +66,11 @@ locals {
 """
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
-        # Skip a test file, because each test chooses the variables that switch a block on.
-        if attribute.module.variant.test_file:
-            return
         for splat in evaluated_splats(attribute):
-            if violation := _violation(splat):
+            violation = _violation(splat)
+            # Only report code that a plan of the module evaluates.
+            # For example, a test file is skipped, because each test decides which blocks are on.
+            if violation and resolves_names(attribute):
                 yield violation
 
 
