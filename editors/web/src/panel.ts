@@ -134,7 +134,7 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
 
 /** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
 function* explanation({ sentence = "", code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
-  const isSame = !sentence.endsWith(":");
+  const isSame = repair === undefined && !sentence.endsWith(":");
   const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
   const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
   const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));

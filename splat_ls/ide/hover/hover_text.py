@@ -34,7 +34,8 @@ def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
         page.paragraphs.append(first)
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
-    if explanation.equivalent and explanation.repair:
+    # A label that names a place gets its own line, because Neovim wraps a long line in the middle of a name.
+    if explanation.repair and (explanation.equivalent or explanation.repair_place):
         page.paragraphs.append(explanation.repair_label)
     if explanation.repair:
         page.paragraphs.append(page.block(visible(one_line(explanation.repair))))
@@ -65,7 +66,7 @@ def _first_paragraph(explanation: Explanation) -> str:
     """Returns the sentence. For a mistake, adds the words that introduce the following code."""
     if explanation.is_mistake and explanation.equivalent:
         return f"{explanation.sentence}. It means:"
-    if explanation.repair:
+    if explanation.repair and not explanation.repair_place:
         return f"{explanation.sentence}. {explanation.repair_label}"
     return ". ".join(filter(None, (explanation.sentence, explanation.plan_failure)))
 
