@@ -1,7 +1,7 @@
 """Makes clear which code a repair in a hover replaces.
 
-A reader takes a repair for a replacement of the hovered code, or of the underlined code in it.
-But the repair of `[for o in x[*].id : o.id]` is `x`, which replaces neither the loop nor `o.id`.
+People assume that a repair replaces the code that they hover over.
+But the repair of `[for o in x[*].id : o.id]` is `x`, which only replaces the loop's source.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from typing import Final
 
 from splat_ls.base.markup import code_span
 from splat_ls.base.record import Record
-from splat_ls.hcl.syntax.nodes import Node, TemplateFor
+from splat_ls.hcl.syntax.nodes import For, TemplateFor
 from splat_ls.hcl.syntax.unparse import one_line
 from splat_ls.lint.fixes.fix import MAX_LINE, Fix
 from splat_ls.lint.fixes.replace import with_replaced
@@ -28,7 +28,7 @@ class PlacedRepair(Record):
 
 
 def placed_repair(fix: Fix, hovered: NodeContext) -> PlacedRepair | None:
-    """Returns the repair to show if `fix` edits a loop's source, or code outside `hovered`. Otherwise, returns None."""
+    """Returns the repair to show if `fix` edits part of a loop, or code outside `hovered`. Otherwise, returns None."""
     if fix.original == hovered.one_line_of():
         return None
     instead = f"instead of {code_span(truncated(fix.original, _MAX_OLD_CODE))}"
@@ -43,15 +43,20 @@ def placed_repair(fix: Fix, hovered: NodeContext) -> PlacedRepair | None:
 
 
 def _repaired_loop(fix: Fix, hovered: NodeContext) -> NodeContext | None:
-    """Returns the outermost loop whose source `fix` edits.
-
-    A loop doesn't count if `hovered` is in its source, because the hover then isn't about that loop.
-    """
-    for _, source in hovered.attribute.nodes(Node):
-        is_edited = all(source.span().contains(edit.span) for edit in fix.edits)
-        if is_edited and source.consuming_loop and not source.contains(hovered):
-            return source.outer.parent
+    """Returns a loop that `fix` edits, if the hover is about that loop or depends on its source."""
+    for node, loop in (*hovered.attribute.nodes(For), *hovered.attribute.nodes(TemplateFor)):
+        assert isinstance(node, For | TemplateFor)
+        if hovered.contains(loop) and _is_inside(fix, loop):
+            return loop
+        source = loop.inside(node.source)
+        is_in_body = loop.contains(hovered) and not source.contains(hovered)
+        if is_in_body and _is_inside(fix, source):
+            return loop
     return None
+
+
+def _is_inside(fix: Fix, context: NodeContext) -> bool:
+    return all(context.span().contains(edit.span) for edit in fix.edits)
 
 
 def _with_whole_loop(fix: Fix, loop: NodeContext, hovered: NodeContext) -> PlacedRepair | None:
