@@ -6,10 +6,12 @@ from itertools import pairwise
 from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Conditional, Expression, Number
 from splat_ls.hcl.syntax.used_names import UsedNames
 from splat_ls.hcl.value.guard import GuardKind
+from splat_ls.hcl.value.type import SCALARS
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.failure_site import failures_at
+from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.fixes.replace import replace_node
-from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.lint.heuristics.switches import has_at_most_one
 from splat_ls.lint.messages.phrases import as_code
 from splat_ls.lint.rule import LatentRule, Violation
 from splat_ls.lint.settings import Severity
@@ -77,7 +79,7 @@ locals {
 def _violation(splat: Splat) -> Violation | None:
     """Reports `x[*].id` or `one(x[*].id)`, if the next argument of `try` is meant for an `x` without instances."""
     call = splat.context.consumer
-    is_in_one = isinstance(call, Call) and call.name == "one" and len(call.arguments) == 1
+    is_in_one = isinstance(call, Call) and call.name == "one" and len(call.arguments) == 1 and not call.expand
     argument = splat.context.outer.parent if is_in_one else splat.context
     fallback = _fallback(argument)
     if fallback is None or _may_fail(splat) or _is_guarded(argument):
@@ -86,7 +88,7 @@ def _violation(splat: Splat) -> Violation | None:
     if block is None or not _can_be_off(argument.module, block):
         return None
     # `one` fails for several instances, and the fallback may be meant for that: `count = var.on ? var.size : 0`.
-    if is_in_one and not is_switch(argument.module, block):
+    if is_in_one and not has_at_most_one(splat):
         return None
     # The fallback has to read something other than the block, because only then is a value lost.
     # For example, `try(one(x[*].id), "")` is common, and nearly always harmless.
@@ -94,19 +96,26 @@ def _violation(splat: Splat) -> Violation | None:
     if addresses <= {block.address, leading_address(splat.site.source)}:
         return None
 
-    if is_in_one:
-        result = "null"
-        repair = f"{splat.source_code}[0]{splat.each_code}"
-    else:
-        result = "`[]`"
-        # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
-        repair = f"coalescelist({splat.source_code}[*]{splat.each_code})"
+    # A fallback that's a string, number or bool shows that `one` was forgotten: `try(x[*].id, var.own_id)`.
+    fallback_kinds = argument.likely_kinds(fallback)
+    is_single = is_in_one or (bool(fallback_kinds) and fallback_kinds <= SCALARS)
+    result = "null" if is_in_one else "`[]`"
     return Violation(
         argument,
         f"If {as_code(splat.source_text)} has no instance, `try` returns {result}, not its fallback",
-        fixes=[replace_node(argument, repair)],
+        fixes=[_fix(argument, splat, is_single=is_single)],
         origin=block.address,
     )
+
+
+def _fix(argument: NodeContext, splat: Splat, *, is_single: bool) -> Fix | None:
+    """Returns the fix that makes `argument` fail without an instance. `is_single` says that no list is meant."""
+    if not is_single:
+        # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
+        return replace_node(argument, f"coalescelist({splat.source_code}[*]{splat.each_code})")
+    if has_at_most_one(splat):
+        return replace_node(argument, f"{splat.source_code}[0]{splat.each_code}")
+    return None
 
 
 def _fallback(argument: NodeContext) -> Expression | None:

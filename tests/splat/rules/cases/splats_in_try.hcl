@@ -17,6 +17,23 @@ locals { a = try(terraform_data.a[*].id, var.names) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns `[]`, not its fallback
 #> manual: Use `coalescelist(terraform_data.a[*].id)`
 
+### A fallback that's a single value gets no list
+variable "own" { default = "a" }
+resource "terraform_data" "a" { count = var.on ? 0 : var.size }
+locals {
+  a = try(terraform_data.maybe[*].id, var.name)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  b = try(terraform_data.maybe[*].id, var.own)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  c = try(terraform_data.a[*].id, var.name)
+#>        ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns `[]`, not its fallback
+  d = try(terraform_data.maybe[*].id, var.any)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `coalescelist(terraform_data.maybe[*].id)`
+}
+
 ### A legacy splat keeps its own finding and fix
 locals {
   a = try(one(terraform_data.maybe.*.id), var.name)
@@ -160,4 +177,5 @@ locals {
   d = try(coalescelist(terraform_data.maybe[*].id), var.names)
   e = try(one(terraform_data.maybe[*].id, ""), var.name)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `one` takes 1 argument, not 2 (the fallback always wins)
+  f = try(one(terraform_data.maybe[*].output...), var.name)
 }
