@@ -123,7 +123,7 @@ def _names_read(source: NodeContext) -> frozenset[str]:
         return frozenset(read.name for read in reads)
 
     # Cache the search, because each failing read needs the result.
-    # `search` needs no fresh context, because it evaluates nothing.
+    # `search` only reads the loop's own code, so the result depends on no declaration.
     return source.attribute.cached((_names_read, source.node.start, source.node.end), search)
 
 

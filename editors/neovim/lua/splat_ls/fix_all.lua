@@ -72,6 +72,7 @@ return function()
     return report_obstacle("no server is attached. See :checkhealth splat_ls")
   end
   -- Let a server's start delay only one save, because the start may never end.
+  -- Still warn, because nothing else shows that the server isn't ready.
   if is_in_autocommand and slow_clients[client.id] and not client.initialized then
     return warn(file, "the server is still starting")
   end
