@@ -16,6 +16,7 @@ from splat_ls.lint.fixes.fix import MAX_LINE, Fix
 from splat_ls.lint.fixes.replace import with_replaced
 from splat_ls.lint.messages.shorten import truncated
 from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.splats import splats
 
 _MAX_OLD_CODE: Final = 70
 """This much of the replaced code is quoted, which is about one line of a hover."""
@@ -27,44 +28,42 @@ class PlacedRepair(Record):
     """A phrase that names the code that `code` replaces. Empty if that's evident."""
 
 
-def placed_repair(fix: Fix, hovered: NodeContext) -> PlacedRepair | None:
-    """Returns the repair to show if `fix` edits part of a loop, or code outside `hovered`. Otherwise, returns None."""
+def placed_repair(fix: Fix, code: str, hovered: NodeContext) -> PlacedRepair:
+    """Returns what the hover on `hovered` shows for `fix`. `code` is the fix's replacement, perhaps as a `for`."""
     if fix.original == hovered.one_line_of():
-        return None
+        return PlacedRepair(code)
     instead = f"instead of {code_span(truncated(fix.original, _MAX_OLD_CODE))}"
-    if loop := _repaired_loop(fix, hovered):
-        return _with_whole_loop(fix, loop, hovered) or PlacedRepair(fix.replacement, place=instead)
-    if not any(edit.span.touches(hovered.placed.text_span) for edit in fix.edits):
+    if not _touches(fix, hovered.attribute.root):
         # The fix edits another attribute, which `fix.place` names: "in `local.ids`".
-        return PlacedRepair(fix.replacement, place=f"{instead} {fix.place}")
-    if not any(edit.span.touches(hovered.span()) for edit in fix.edits):
-        return PlacedRepair(fix.replacement, place=instead)
-    return None
+        return PlacedRepair(code, place=f"{instead} {fix.place}")
+
+    all_loops = (*hovered.attribute.nodes(For), *hovered.attribute.nodes(TemplateFor))
+    loops = [loop for _, loop in all_loops if _is_inside(fix, loop)]
+    for loop in loops:
+        if whole := _with_repaired_source(fix, loop, hovered):
+            return whole
+    if not _touches(fix, hovered):
+        return PlacedRepair(code, place=instead)
+    # Only name a repaired part of a loop's body, because the rest of the body may repeat the mistake.
+    # For example, one fix of `[for o in x : o.nmae if o.nmae != ""]` leaves a loop that still fails.
+    if any(map(hovered.contains, loops)):
+        return PlacedRepair(code, place=instead)
+    return PlacedRepair(code)
 
 
-def _repaired_loop(fix: Fix, hovered: NodeContext) -> NodeContext | None:
-    """Returns a loop that `fix` edits, if the hover is about that loop or depends on its source."""
-    for node, loop in (*hovered.attribute.nodes(For), *hovered.attribute.nodes(TemplateFor)):
-        assert isinstance(node, For | TemplateFor)
-        if hovered.contains(loop) and _is_inside(fix, loop):
-            return loop
-        source = loop.inside(node.source)
-        is_in_body = loop.contains(hovered) and not source.contains(hovered)
-        if is_in_body and _is_inside(fix, source):
-            return loop
-    return None
+def _with_repaired_source(fix: Fix, loop: NodeContext, hovered: NodeContext) -> PlacedRepair | None:
+    """If `fix` edits the source of `loop`, returns the repaired `loop` or `hovered`, whichever contains the other.
 
-
-def _is_inside(fix: Fix, context: NodeContext) -> bool:
-    return all(context.span().contains(edit.span) for edit in fix.edits)
-
-
-def _with_whole_loop(fix: Fix, loop: NodeContext, hovered: NodeContext) -> PlacedRepair | None:
-    """Returns the repaired `loop` or the repaired `hovered`, whichever contains the other.
-
-    Returns None if that code is unfinished, or doesn't fit on one line.
+    Returns None if the hover is only about the source, or if the code is unfinished or doesn't fit on one line.
     """
+    assert isinstance(loop.node, For | TemplateFor)
+    source = loop.inside(loop.node.source)
     whole = hovered if hovered.contains(loop) else loop
+    if not _is_inside(fix, source) or source.contains(hovered) or not whole.contains(hovered):
+        return None
+    # Skip a source such as `x.*.nics[0].ip`, because the hover compares what that splat means with its repair.
+    if any(splat.site.rest for splat in splats(source.unwrapped)):
+        return None
     # Show neither a `%{ for }` nor a heredoc, because their line breaks are part of the value.
     if whole.has_hole or isinstance(whole.node, TemplateFor) or "<<" in whole.text:
         return None
@@ -72,3 +71,11 @@ def _with_whole_loop(fix: Fix, loop: NodeContext, hovered: NodeContext) -> Place
     if len(code) > MAX_LINE:
         return None
     return PlacedRepair(code, place="" if whole is hovered else "for the enclosing loop")
+
+
+def _touches(fix: Fix, context: NodeContext) -> bool:
+    return any(context.span().touches(edit.span) for edit in fix.edits)
+
+
+def _is_inside(fix: Fix, context: NodeContext) -> bool:
+    return all(context.span().contains(edit.span) for edit in fix.edits)

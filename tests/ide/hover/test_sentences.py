@@ -24,8 +24,8 @@ concat(var.users[*], [])                 # A list with the whole map in it, or a
 
 [for s in terraform_data.single : s.id]  # Fails: `terraform_data.single` is a single resource. Probably meant:
 [for s in local.null_ : s.id]            # Fails: `local.null_` is null
-[for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`. Probably meant:
-[for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae` (the fallback always wins). Probably meant:
+[for host in var.hosts : host.nmae]      # Fails: the elements have no `nmae`
+[for h in var.hosts : try(h.nmae, "")]   # The elements have no `nmae` (the fallback always wins)
 [for o in local.holes : try(o.id, "")]   # A list with `try(o.id, "")` for each element of `local.holes`
 
 aws_instance.web[*].privat_ip            # Fails: the elements have no `privat_ip`. Probably meant:
