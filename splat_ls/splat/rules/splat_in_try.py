@@ -39,7 +39,7 @@ class SplatInTry(LatentRule):
         try(coalescelist(aws_subnet.new[*].id), var.own_subnets)
 
     If the fallback can fail too, end with `null`. For example, `try(x[0].id, y[0].id, null)` still works if neither
-    resource has an instance.
+    resource has an instance. If the fallback can be null, check that the code around `try` accepts null.
 
     This rule doesn't report a constant fallback such as `null` or `""`. It also skips code that a condition, a loop,
     `count` or `for_each` may keep from running.
@@ -68,6 +68,9 @@ locals {
 """
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
+        # Skip an attribute with an invalid splat such as `x.[*]`, because that has to be repaired first.
+        if attribute.placed.attribute.has_invalid_splat:
+            return
         for splat in evaluated_splats(attribute):
             violation = _violation(splat)
             # Only report code that a plan of the module evaluates.
@@ -96,26 +99,34 @@ def _violation(splat: Splat) -> Violation | None:
     if addresses <= {block.address, leading_address(splat.site.source)}:
         return None
 
-    # A fallback that's a string, number or bool shows that `one` was forgotten: `try(x[*].id, var.own_id)`.
-    fallback_kinds = argument.likely_kinds(fallback)
-    is_single = is_in_one or (bool(fallback_kinds) and fallback_kinds <= SCALARS)
-    result = "null" if is_in_one else "`[]`"
+    if is_in_one:
+        result = "null"
+        fix = replace_node(argument, f"{splat.source_code}[0]{splat.each_code}")
+    else:
+        result = "`[]`"
+        fix = _list_fix(splat, fallback)
     return Violation(
         argument,
         f"If {as_code(splat.source_text)} has no instance, `try` returns {result}, not its fallback",
-        fixes=[_fix(argument, splat, is_single=is_single)],
+        fixes=[fix],
         origin=block.address,
     )
 
 
-def _fix(argument: NodeContext, splat: Splat, *, is_single: bool) -> Fix | None:
-    """Returns the fix that makes `argument` fail without an instance. `is_single` says that no list is meant."""
-    if not is_single:
-        # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
-        return replace_node(argument, f"coalescelist({splat.source_code}[*]{splat.each_code})")
-    if has_at_most_one(splat):
-        return replace_node(argument, f"{splat.source_code}[0]{splat.each_code}")
-    return None
+def _list_fix(splat: Splat, fallback: Expression) -> Fix | None:
+    """Returns the fix that adds `coalescelist`, unless the author seems to have meant a single value.
+
+    The fix would hide that second mistake, because the result of `try` would then have no certain type.
+    For example, `"id-${try(x[*].id, var.own_id)}"` would lose its error, and still fail.
+    """
+    context = splat.context
+    fallback_kinds = context.likely_kinds(fallback)
+    if fallback_kinds and fallback_kinds <= SCALARS:
+        return None
+    if any(failure.kind.is_about_type for failure in failures_at(context.outer.parent)):
+        return None
+    # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
+    return replace_node(context, f"coalescelist({splat.source_code}[*]{splat.each_code})")
 
 
 def _fallback(argument: NodeContext) -> Expression | None:

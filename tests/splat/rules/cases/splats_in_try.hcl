@@ -17,22 +17,33 @@ locals { a = try(terraform_data.a[*].id, var.names) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns `[]`, not its fallback
 #> manual: Use `coalescelist(terraform_data.a[*].id)`
 
-### A fallback that's a single value gets no list
+### No list is advised where a single value is meant
 variable "own" { default = "a" }
-resource "terraform_data" "a" { count = var.on ? 0 : var.size }
 locals {
   a = try(terraform_data.maybe[*].id, var.name)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
-#> manual: Use `terraform_data.maybe[0].id`
   b = try(terraform_data.maybe[*].id, var.own)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
-#> manual: Use `terraform_data.maybe[0].id`
-  c = try(terraform_data.a[*].id, var.name)
-#>        ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns `[]`, not its fallback
+  c = "id-${try(terraform_data.maybe[*].id, var.any)}"
+#>          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
+#> manual: Use `join(", ", try(terraform_data.maybe[*].id, var.any))`
+#> guess: Use `jsonencode(try(terraform_data.maybe[*].id, var.any))` (as JSON)
+#> guess: Use `formatlist("id-%s", try(terraform_data.maybe[*].id, var.any))` (one string for each)
+#>              ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
   d = try(terraform_data.maybe[*].id, var.any)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
 #> manual: Use `coalescelist(terraform_data.maybe[*].id)`
+  e = element(try(terraform_data.off[*].id, var.names), 0)
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `try(element(try(terraform_data.off[*].id, var.names), 0), null)` for the `element` call
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `coalescelist(terraform_data.off[*].id)`
 }
+
+### An invalid splat comes first
+locals { a = try(one(terraform_data.maybe.[*].id), var.name) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error invalid-splat: Invalid splat syntax
+#> safe: Use `terraform_data.maybe[*].id`
 
 ### A legacy splat keeps its own finding and fix
 locals {
