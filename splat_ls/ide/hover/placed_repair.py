@@ -12,11 +12,12 @@ from splat_ls.base.markup import code_span
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.nodes import For, TemplateFor
 from splat_ls.hcl.syntax.unparse import one_line
+from splat_ls.lint.failures.failure_site import failure_sites
 from splat_ls.lint.fixes.fix import MAX_LINE, Fix
 from splat_ls.lint.fixes.replace import with_replaced
 from splat_ls.lint.messages.shorten import truncated
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.splats import splats
+from splat_ls.terraform.semantic.splats import evaluated_splats
 
 _MAX_OLD_CODE: Final = 70
 """This much of the replaced code is quoted, which is about one line of a hover."""
@@ -61,8 +62,13 @@ def _with_repaired_source(fix: Fix, loop: NodeContext, hovered: NodeContext) -> 
     whole = hovered if hovered.contains(loop) else loop
     if not _is_inside(fix, source) or source.contains(hovered) or not whole.contains(hovered):
         return None
-    # Skip a source such as `x.*.nics[0].ip`, because the hover compares what that splat means with its repair.
-    if any(splat.site.rest for splat in splats(source.unwrapped)):
+    # Skip a source with a splat such as `x.*.nics[0].ip`, because the hover compares its meaning with its repair.
+    if any(splat.site.rest and source.contains(splat.context) for splat in evaluated_splats(loop.attribute)):
+        return None
+    # Skip a source that has one of several failures, because the repaired loop would still fail.
+    # For example, `[for name in concat(x[*].nmae, y[*].nmae) : name]` needs two fixes.
+    failing = [site.context for site in failure_sites(loop.attribute) if whole.contains(site.context)]
+    if len(failing) > 1 and any(map(source.contains, failing)):
         return None
     # Show neither a `%{ for }` nor a heredoc, because their line breaks are part of the value.
     if whole.has_hole or isinstance(whole.node, TemplateFor) or "<<" in whole.text:
