@@ -34,18 +34,18 @@ def placed_repair(fix: Fix, code: str, hovered: NodeContext) -> PlacedRepair:
     if fix.original == hovered.one_line_of():
         return PlacedRepair(code)
     instead = f"instead of {code_span(truncated(fix.original, _MAX_OLD_CODE))}"
-    if not _touches(fix, hovered.attribute.root):
+    if not fix.touches(hovered.attribute.root):
         # The fix edits another attribute, which `fix.place` names: "in `local.ids`".
         return PlacedRepair(code, place=f"{instead} {fix.place}")
 
     all_loops = (*hovered.attribute.nodes(For), *hovered.attribute.nodes(TemplateFor))
-    loops = [loop for _, loop in all_loops if _is_inside(fix, loop)]
+    loops = [loop for _, loop in all_loops if fix.is_inside(loop)]
     for loop in loops:
         if whole := _with_repaired_source(fix, loop, hovered):
             return whole
-    if not _touches(fix, hovered):
+    if not fix.touches(hovered):
         return PlacedRepair(code, place=instead)
-    # Only name a repaired part of a loop's body, because the rest of the body may repeat the mistake.
+    # Don't show the whole loop for a repair of its body, because the rest of the body may repeat the mistake.
     # For example, one fix of `[for o in x : o.nmae if o.nmae != ""]` leaves a loop that still fails.
     if any(map(hovered.contains, loops)):
         return PlacedRepair(code, place=instead)
@@ -60,9 +60,10 @@ def _with_repaired_source(fix: Fix, loop: NodeContext, hovered: NodeContext) -> 
     assert isinstance(loop.node, For | TemplateFor)
     source = loop.inside(loop.node.source)
     whole = hovered if hovered.contains(loop) else loop
-    if not _is_inside(fix, source) or source.contains(hovered) or not whole.contains(hovered):
+    if not fix.is_inside(source) or source.contains(hovered) or not whole.contains(hovered):
         return None
-    # Skip a source with a splat such as `x.*.nics[0].ip`, because the hover compares its meaning with its repair.
+    # Skip a source with an index after a legacy splat, because the hover compares that splat's meaning and repair.
+    # For example, only that comparison shows what the `[0]` of `x.*.nics[0].ip` applies to.
     if any(splat.site.rest and source.contains(splat.context) for splat in evaluated_splats(loop.attribute)):
         return None
     # Skip a source that has one of several failures, because the repaired loop would still fail.
@@ -77,11 +78,3 @@ def _with_repaired_source(fix: Fix, loop: NodeContext, hovered: NodeContext) -> 
     if len(code) > MAX_LINE:
         return None
     return PlacedRepair(code, place="" if whole is hovered else "for the enclosing loop")
-
-
-def _touches(fix: Fix, context: NodeContext) -> bool:
-    return any(context.span().touches(edit.span) for edit in fix.edits)
-
-
-def _is_inside(fix: Fix, context: NodeContext) -> bool:
-    return all(context.span().contains(edit.span) for edit in fix.edits)

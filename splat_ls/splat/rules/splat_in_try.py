@@ -81,16 +81,19 @@ locals {
 
 def _violation(splat: Splat) -> Violation | None:
     """Reports `x[*].id` or `one(x[*].id)`, if the next argument of `try` is meant for an `x` without instances."""
-    call = splat.context.consumer
-    is_in_one = isinstance(call, Call) and call.name == "one" and len(call.arguments) == 1 and not call.expand
-    argument = splat.context.outer.parent if is_in_one else splat.context
+    argument = splat.context
+    match argument.consumer:
+        case Call(name="one", arguments=(_,), expand=False):
+            argument = argument.outer.parent
+    is_in_one = argument is not splat.context
     fallback = _fallback(argument)
     if fallback is None or _may_fail(splat) or _is_guarded(argument):
         return None
     block = whole_block(splat.context, splat.site.source)
     if block is None or not _can_be_off(argument.module, block):
         return None
-    # `one` fails for several instances, and the fallback may be meant for that: `count = var.on ? var.size : 0`.
+    # Skip `one` of possibly several instances, because `one` then fails, and the fallback does apply.
+    # An example is `count = var.on ? var.size : 0`.
     if is_in_one and not has_at_most_one(splat):
         return None
     # The fallback has to read something other than the block, because only then is a value lost.
