@@ -25,7 +25,7 @@ from splat_ls.lint.heuristics.typos import attribute_names, is_typo
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import binding_iteration
-from splat_ls.terraform.semantic.references import whole_block
+from splat_ls.terraform.semantic.references import blocks_in, whole_block
 from splat_ls.terraform.semantic.splats import Splat, splats
 
 
@@ -132,6 +132,16 @@ class FailureSite(Record):
             case Call(name="one", arguments=(instances,)):
                 node = instances
         return whole_block(self.context, node)
+
+    @property
+    def source_block(self) -> Declaration | None:
+        """The block of this module that the failing value comes from, such as `web` for `(web[*].id)[0]`."""
+        provenance = self.provenance
+        if provenance and provenance.calls:
+            return None
+        # Search the splat or `for` that built the value. For `local.ids[0]`, that's in the definition of the local.
+        code = provenance.node if provenance else self.context.node
+        return next(blocks_in(self.context, code), None)
 
     @property
     def iterator(self) -> str | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
@@ -21,6 +21,7 @@ from splat_ls.hcl.syntax.nodes import (
     leading_names,
     step_name,
     unwrap,
+    walk,
 )
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.syntax.used_names import address_of
@@ -116,6 +117,17 @@ def whole_block(context: NodeContext, node: Expression) -> Declaration | None:
     if isinstance(found, Traversal) and address_length(context, found):
         return context.module.declaration(exact_address(found))
     return None
+
+
+def blocks_in(context: NodeContext, code: Node) -> Iterator[Declaration]:
+    """Yields the block of each reference in `code` to a resource, data source or module call."""
+    for node in walk(code):
+        if isinstance(node, Traversal):
+            # Cut the reference down to its address: `aws_instance.web[0].id` becomes `aws_instance.web`.
+            # `or 1` does the same for `local.web[0].id`, because `local.web` may stand for a block.
+            length = min(address_length(context, node) or 1, len(node.steps))
+            if block := whole_block(context, prefix(node, length)):
+                yield block
 
 
 def prefix(node: Traversal, count: int) -> Expression:
