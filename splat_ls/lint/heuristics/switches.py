@@ -82,6 +82,38 @@ def is_on(context: NodeContext, block: Declaration) -> bool:
     return all(canonical(module, fact) in known for fact in needed)
 
 
+def switch_condition(module: Module, block: Declaration) -> _Fact | None:
+    """Returns the condition of a `count` such as `var.on ? 2 : 0`, and the value that switches `block` on."""
+    count = definition(module, block.expression("count"))
+    if isinstance(count, Conditional):
+        match definition(module, count.yes), definition(module, count.no):
+            case _, Number(text="0"):
+                return count.condition, True
+            case Number(text="0"), _:
+                return count.condition, False
+    return None
+
+
+def are_opposite(module: Module, first: Declaration, second: Declaration) -> bool:
+    """Returns whether switching `first` off switches `second` on, as with `var.on ? 1 : 0` and `var.on ? 0 : 1`."""
+    match switch_condition(module, first), switch_condition(module, second):
+        case (first_condition, first_truth), (second_condition, second_truth):
+            known = {_comparable(module, fact) for fact in _implied(module, first_condition, not first_truth)}
+            return all(_comparable(module, fact) in known for fact in _implied(module, second_condition, second_truth))
+    return False
+
+
+def _comparable(module: Module, fact: _Fact) -> object:
+    """Returns a key that's equal for the usual spellings of a fact, such as `n > 0` and `n != 0`."""
+    condition, truth = fact
+    match condition:
+        case Binary(operator=">", right=Number(text="0")):
+            fact = replace(condition, operator="=="), not truth
+        case Binary(operator="==", left=left, right=Keyword(name="true" | "false" as name)):
+            fact = left, truth == (name == "true")
+    return canonical(module, fact)
+
+
 def guarding_variables(context: NodeContext) -> set[str]:
     """Returns the addresses of the variables that must be true, or must be false, for a node to be evaluated.
 

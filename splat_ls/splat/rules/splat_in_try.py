@@ -3,23 +3,24 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import pairwise
 
-from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Conditional, Expression, Number
+from splat_ls.hcl.evaluate.evaluate import evaluate
+from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Expression
 from splat_ls.hcl.syntax.used_names import UsedNames
 from splat_ls.hcl.value.guard import GuardKind
 from splat_ls.hcl.value.type import SCALARS
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.failures.failure_site import failures_at
-from splat_ls.lint.fixes.fix import Fix
+from splat_ls.lint.fixes.fix import Caveat, Fix
 from splat_ls.lint.fixes.replace import replace_node
-from splat_ls.lint.heuristics.switches import has_at_most_one
+from splat_ls.lint.heuristics.switches import are_opposite, has_at_most_one, switch_condition
 from splat_ls.lint.messages.phrases import as_code
 from splat_ls.lint.rule import LatentRule, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.module.module import Module
-from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.references import definition, leading_address, whole_block
+from splat_ls.terraform.semantic.optional_blocks import may_be_off, while_off
+from splat_ls.terraform.semantic.references import blocks_in, leading_address, whole_block
 from splat_ls.terraform.semantic.splats import Splat, evaluated_splats
 from splat_ls.terraform.semantic.undeclared import resolves_names
 
@@ -38,11 +39,13 @@ class SplatInTry(LatentRule):
         try(aws_kms_key.new[0].arn, var.own_key)
         try(coalescelist(aws_subnet.new[*].id), var.own_subnets)
 
-    If the fallback can fail too, end with `null`. For example, `try(x[0].id, y[0].id, null)` still works if neither
-    resource has an instance. If the fallback can be null, check that the code around `try` accepts null.
+    If the fallback's resource can be off too, end with `null`, as in `try(x[0].id, y[0].id, null)`. If the fallback can
+    be null, check that the code around `try` accepts null.
 
-    This rule doesn't report a constant fallback such as `null` or `""`. It also skips code that a condition, a loop,
-    `count` or `for_each` may keep from running.
+    `coalescelist` makes the whole list sensitive if one element is, so a `for_each` or an output can refuse it.
+
+    This rule only checks blocks whose `count` is a conditional with a 0. It doesn't report a constant fallback such as
+    `null` or `""`. It also skips code that a condition, a loop, `count` or `for_each` may keep from running.
 
     `fix` changes nothing, even with `--unsafe`, because a fallback that starts to apply can replace a resource.
     """
@@ -90,7 +93,7 @@ def _violation(splat: Splat) -> Violation | None:
     if fallback is None or _may_fail(splat) or _is_guarded(argument):
         return None
     block = whole_block(splat.context, splat.site.source)
-    if block is None or not _can_be_off(argument.module, block):
+    if block is None or not _has_off_branch(argument.module, block):
         return None
     # Skip `one` of possibly several instances, because `one` then fails, and the fallback does apply.
     # An example is `count = var.on ? var.size : 0`.
@@ -108,6 +111,8 @@ def _violation(splat: Splat) -> Violation | None:
     else:
         result = "`[]`"
         fix = _list_fix(splat, fallback)
+    if fix and _fails_if_both_are_off(argument, block):
+        fix = fix.with_warnings([Caveat.BOTH_OFF])
     return Violation(
         argument,
         f"If {as_code(splat.source_text)} has no instance, `try` returns {result}, not its fallback",
@@ -130,6 +135,23 @@ def _list_fix(splat: Splat, fallback: Expression) -> Fix | None:
         return None
     # Don't write `length(x) > 0 ? x[*].id : y`, because a conditional converts the IDs to the type of `y`.
     return replace_node(context, f"coalescelist({splat.source_code}[*]{splat.each_code})")
+
+
+def _fails_if_both_are_off(argument: NodeContext, block: Declaration) -> bool:
+    """Returns whether each fallback of `argument` fails while `block` and the fallbacks' own blocks are off.
+
+    For example, if `x` and `z` are off, `try(one(x[*].id), z[0].id)` is null, but `try(x[0].id, z[0].id)` fails.
+    """
+    call = while_off(block, argument.outer.parent)
+    assert isinstance(call.node, Call)
+    fallbacks = [fallback for fallback in call.node.arguments if fallback.start >= argument.node.end]
+    switched_off = [block]
+    for other in dict.fromkeys(other for fallback in fallbacks for other in blocks_in(call, fallback)):
+        is_kept_on = any(are_opposite(argument.module, earlier, other) for earlier in switched_off)
+        if other is not block and may_be_off(call.module, other) and not is_kept_on:
+            call = while_off(other, call)
+            switched_off.append(other)
+    return len(switched_off) > 1 and all(evaluate(fallback, call.scope).error for fallback in fallbacks)
 
 
 def _fallback(argument: NodeContext) -> Expression | None:
@@ -159,10 +181,6 @@ def _is_guarded(argument: NodeContext) -> bool:
     return any(guard.kind is not GuardKind.CATCH and guard.holds is not Tristate.YES for guard in argument.guard)
 
 
-def _can_be_off(module: Module, block: Declaration) -> bool:
+def _has_off_branch(module: Module, block: Declaration) -> bool:
     """Returns whether the `count` of `block` is a conditional that may choose a 0, such as `var.on ? 2 : 0`."""
-    count = definition(module, block.expression("count"))
-    if not isinstance(count, Conditional) or instances_of(module, block).length:
-        return False
-    branches = [definition(module, count.yes), definition(module, count.no)]
-    return any(isinstance(branch, Number) and branch.text == "0" for branch in branches)
+    return switch_condition(module, block) is not None and may_be_off(module, block)

@@ -16,6 +16,7 @@ resource "terraform_data" "counted" {
   input = { name = "a" }
 }
 resource "terraform_data" "keyed" { for_each = toset(["a", "b"]) }
+resource "terraform_data" "zoned" { for_each = var.zones }
 resource "terraform_data" "single" { input = "a" }
 """
 WARNINGS = {
@@ -23,6 +24,7 @@ WARNINGS = {
     "count = length(terraform_data.keyed[*])": "(may change instance keys)",
     "input = element(var.zones[*].name, 0)": "(sorted by key)",
     'for_each = toset([try(element(var.zones[*].name, 0), "a")])': "(sorted by key; may change instance keys)",
+    "input = try(terraform_data.zoned[*].id, var.hosts[0].ips)": "(skips the fallback)",
 }
 
 

@@ -177,7 +177,7 @@ locals {
 #> update: Use `terraform_data.maybe[*].input`
   b = try("terraform_data.maybe[*].id", var.names)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning quoted-splat: This splat is in quotes, so it's only text
-#> manual: Use `terraform_data.maybe[*].id`
+#> manual: Use `terraform_data.maybe[*].id` (skips the fallback)
 }
 
 ### Code that fails without an instance
@@ -189,4 +189,78 @@ locals {
   e = try(one(terraform_data.maybe[*].id, ""), var.name)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `one` takes 1 argument, not 2 (the fallback always wins)
   f = try(one(terraform_data.maybe[*].output...), var.name)
+}
+
+### A fallback that may be a list keeps the fix
+locals { a = try(terraform_data.maybe[*].id, try(var.names[0], var.names)) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns `[]`, not its fallback
+#> manual: Use `coalescelist(terraform_data.maybe[*].id)`
+
+### A branch of the `count` is a local
+resource "terraform_data" "a" { count = var.on ? 1 : local.zero }
+locals {
+  zero = 0
+  a    = try(one(terraform_data.a[*].id), var.name)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.a` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.a[0].id`
+}
+
+### The fallback's block can be off too
+resource "terraform_data" "a" { count = var.size }
+resource "terraform_data" "b" { count = var.on && var.off ? 0 : 1 }
+resource "terraform_data" "c" { count = !var.on && var.off ? 1 : 0 }
+locals {
+  a = try(one(terraform_data.maybe[*].id), terraform_data.a[0].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+  b = try(one(terraform_data.maybe[*].id), element(terraform_data.a[*].id, 0))
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+  c = try(one(terraform_data.maybe[*].id), terraform_data.a[0].id, terraform_data.site["eu"].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+  d = try(one(terraform_data.b[*].id), terraform_data.c[0].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.b` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.b[0].id` (fails if both are off)
+}
+
+### The fallback's block is on whenever it's needed
+resource "terraform_data" "new" { count = length(var.names) == 0 ? 1 : 0 }
+resource "terraform_data" "old" { count = length(var.names) > 0 ? 2 : 0 }
+resource "terraform_data" "both" { count = local.both ? 1 : 0 }
+resource "terraform_data" "not_both" { count = local.both ? 0 : 1 }
+resource "terraform_data" "spelled" { count = var.on == false ? 1 : 0 }
+resource "terraform_data" "spare" { count = 1 - length(terraform_data.maybe) }
+resource "terraform_data" "sized" { count = var.on ? 3 : 1 }
+locals {
+  both = var.on && var.name != ""
+  a    = try(one(terraform_data.new[*].id), terraform_data.old[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.new` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.new[0].id`
+  b    = try(one(terraform_data.both[*].id), terraform_data.not_both[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.both` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.both[0].id`
+  c    = try(one(terraform_data.maybe[*].id), terraform_data.spelled[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  d    = try(one(terraform_data.maybe[*].id), terraform_data.spare[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  e    = try(one(terraform_data.maybe[*].id), terraform_data.sized[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  f    = try(one(terraform_data.maybe[*].id), terraform_data.new[0].id, terraform_data.old[0].id)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+}
+
+### A fallback that works while both blocks are off
+resource "terraform_data" "a" { count = var.size }
+locals {
+  a = try(one(terraform_data.maybe[*].id), length(terraform_data.a) > 0 ? terraform_data.a[0].id : "")
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
+  b = try(one(terraform_data.maybe[*].id), var.name, terraform_data.a[0].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
 }

@@ -108,7 +108,7 @@ locals {
 #>              ^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> manual: Use `module.net[0].id` (only waits for that output)
 #> update: Use `one(module.net[*].id)`
-#> manual: Use `[for o in module.net : upper(o.id)]` for the whole call
+#> manual: Use `[for o in module.net : upper(o.id)]` for the whole call (skips the fallback)
 }
 #- net/main.tf
 output "id" { value = "a" }

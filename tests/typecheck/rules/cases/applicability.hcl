@@ -5,9 +5,9 @@ locals { a = can(terraform_data.named[0]) }
 
 locals { a = try(terraform_data.site[*].id, var.any) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` uses `for_each`, so it's a map, not a list
-#> update: Use `values(terraform_data.site)[*].id`
-#> update: Use `[for o in terraform_data.site : o.id]`
-#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys)
+#> update: Use `values(terraform_data.site)[*].id` (skips the fallback)
+#> update: Use `[for o in terraform_data.site : o.id]` (skips the fallback)
+#> update: Use `{ for k, o in terraform_data.site : k => o.id }` (keeps the keys; skips the fallback)
 
 output "a" { value = try(terraform_data.three.id, []) }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.three` uses `count`, so it needs an index

@@ -162,7 +162,7 @@ locals { a = try(upper(terraform_data.maybe[*].id), "") }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> update: Use `terraform_data.maybe[0].id`
 #> update: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `[for o in terraform_data.maybe : upper(o.id)]` for the whole call
+#> manual: Use `[for o in terraform_data.maybe : upper(o.id)]` for the whole call (skips the fallback)
 
 ### All instances
 locals { a = [terraform_data.site.id] }

@@ -1,0 +1,62 @@
+"""Warns about a fix that keeps `try` from using its fallback.
+
+The warning doesn't change the fix's rank or applicability.
+Otherwise, the next candidate would move up, and `--unsafe` might apply that candidate.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from splat_ls.hcl.evaluate.evaluate import evaluate
+from splat_ls.hcl.syntax.nodes import Call, Expression
+from splat_ls.lint.fixes.fix import Caveat, Fix
+from splat_ls.lint.heuristics.switches import is_on
+from splat_ls.runner.fix_validation.trial import Trial
+from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.optional_blocks import may_be_off, while_off
+from splat_ls.terraform.semantic.references import blocks_in
+
+
+def warn_about_fallback(fix: Fix, trial: Trial) -> Fix:
+    """Adds "skips the fallback" if the fixed argument of `try` is null or empty while a block is off.
+
+    For example, if `x` is off, `try(one(x[*].id), "none")` is null instead of `"none"`.
+    """
+    if any(_skips_fallback(trial, block) for block in blocks_in(trial.after, trial.after.node)):
+        return fix.with_warnings([Caveat.SKIPS_FALLBACK])
+    return fix
+
+
+def _skips_fallback(trial: Trial, block: Declaration) -> bool:
+    before = trial.before
+    old = _argument_and_fallback(before)
+    new = _argument_and_fallback(trial.after)
+    if old is None or new is None or not may_be_off(before.module, block) or is_on(before, block):
+        return False
+    old_argument, _ = old
+    new_argument, fallback = new
+    scope = while_off(block, before.attribute.context_of(old_argument)).scope
+    result = evaluate(new_argument, scope)
+    if not result.is_null and result.length != 0:
+        return False
+    # The fix has to change the result, because the fix isn't to blame otherwise.
+    # For example, `try(x[*].nmae, var.names)` already gives `[]` with its typo.
+    if result.data == evaluate(old_argument, scope).data:
+        return False
+    # The fallback must have a value to lose.
+    # For example, nothing is lost in `try(x[*].id, null)` or `try(x[*].id, [])`.
+    lost = evaluate(fallback, scope)
+    are_both_empty = lost.length == result.length == 0
+    return not lost.is_null and not are_both_empty
+
+
+def _argument_and_fallback(context: NodeContext) -> tuple[Expression, Expression] | None:
+    """Returns the argument of the innermost `try` that contains a node, and the next argument."""
+    match context.enclosing_try:
+        case Call(name="try", arguments=arguments, expand=False):
+            for argument, fallback in pairwise(arguments):
+                if argument.start <= context.node.start < argument.end:
+                    return argument, fallback
+    return None
