@@ -14,6 +14,7 @@ variable "any_list" {}
 variable "any_map" {}
 variable "any_object" {}
 variable "unset" { default = null }
+variable "blank" { default = "" }
 variable "letters" { default = ["a"] }
 
 variable "no_pair" {
@@ -43,6 +44,16 @@ resource "terraform_data" "off" {
   input = 1
 }
 
+resource "terraform_data" "off_too" {
+  count = var.on ? 0 : 1
+  input = 2
+}
+
+resource "terraform_data" "unnamed" {
+  count = var.blank != "" ? 1 : 0
+  input = 1
+}
+
 resource "terraform_data" "keyed" {
   for_each = toset(["eu", "us"])
   input    = var.any_object
@@ -53,5 +64,6 @@ resource "terraform_data" "json" { input = var.key }
 locals {
   unknown = jsondecode("[{ \"name\": \"${terraform_data.json.output}\" }]")
   disks   = tolist([{ disk = { size = 1 } }, { disk = false ? { size = 2 } : null }])
+  off     = terraform_data.off
   ports   = { web = { port = 80 }, tls = { port = 443 } }
 }

@@ -1,0 +1,88 @@
+"""A `""` that switches a block off counts as `false` does. `tests/splat/edges/switches.txt` has the engines' values."""
+
+import json
+
+import pytest
+
+from tests.support.findings import check, codes
+
+BLOCK = 'variable "name" { default = "" }\nresource "terraform_data" "a" { count = var.name != "" ? 1 : 0 }\n'
+IN_STRING = '"id-${one(terraform_data.a[*].id)}"'
+USES = [
+    IN_STRING,
+    "(terraform_data.a[*].id)[0]",
+    "one(terraform_data.a).id",
+    'join(",", [one(terraform_data.a[*].id)])',
+]
+OLD_USE = 'output "old" { value = terraform_data.a[0].id }'
+ON = 'variable "enabled" { default = false }\n'
+
+
+def output(code):
+    return f'output "new" {{ value = {code} }}\n'
+
+
+def call(*arguments):
+    return 'module "child" {\n  source = "./child"\n' + "".join(f"  {argument}\n" for argument in arguments) + "}\n"
+
+
+@pytest.mark.parametrize("use", USES)
+def test_a_use_is_reported(use):
+    (finding,) = check(BLOCK + output(use))
+    assert (finding.code, finding.message) == ("fails-by-default", "Fails when `var.name` is empty")
+
+
+def test_a_block_with_for_each():
+    block = BLOCK.replace('count = var.name != "" ? 1 : 0', 'for_each = var.name != "" ? { a = 1 } : {}')
+    assert codes(block + output("(values(terraform_data.a)[*].id)[0]")) == ["fails-by-default"]
+
+
+@pytest.mark.parametrize("use", ['"id-${terraform_data.a[*].id}"', "upper(terraform_data.a[*].id)"])
+def test_unsafe_writes_no_code_that_fails(splat_ls, use):
+    splat_ls.write({"main.tf": BLOCK + output(use)})
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == BLOCK + output(use)
+
+
+def test_any_other_blank_is_still_a_placeholder():
+    other = 'variable "own" { default = "" }\n'
+    assert codes(BLOCK + other + output("concat(terraform_data.a[*].id, compact([var.own]))[0]")) == []
+
+
+def test_an_empty_list_is_still_a_placeholder():
+    block = BLOCK.replace('default = ""', "default = []").replace('var.name != ""', "length(var.name) > 0")
+    assert codes(block + output(IN_STRING)) == []
+
+
+def test_a_blank_that_a_call_passes_on():
+    child = BLOCK.replace('{ default = "" }', "{}") + output(IN_STRING)
+    caller = 'variable "label" { default = "" }\n' + call("name = var.label")
+    assert codes(f"{caller}#- child/main.tf\n{child}") == ["fails-by-default"]
+
+
+@pytest.mark.parametrize("use", USES)
+@pytest.mark.parametrize("path", ["main.tf", "earlier.tf"])
+def test_a_comment_hides_a_use_above_the_old_one(splat_ls, use, path):
+    files = {"main.tf": f"{BLOCK}{OLD_USE} # splat-ls: ignore[fails-by-default]\n"}
+    files[path] = output(use) + files.get(path, "")
+    splat_ls.write(files)
+    assert splat_ls("check").status == 0
+
+
+@pytest.mark.parametrize("use", USES)
+def test_a_baseline_hides_a_use_above_the_old_one(splat_ls, use):
+    entry = {"path": "main.tf", "code": "fails-by-default", "text": OLD_USE, "count": 1}
+    baseline = json.dumps({"version": 1, "findings": [entry]})
+    splat_ls.write({"main.tf": f"{BLOCK}{output(use)}{OLD_USE}\n", "old.json": baseline})
+    assert splat_ls("check").status == 1
+    assert splat_ls("check --baseline old.json").status == 0
+
+
+def test_a_finding_stays_at_the_other_switch_of_its_block(splat_ls):
+    block = ON + BLOCK.replace("count = ", "count = var.enabled && ")
+    child = block.replace('{ default = "" }', "{}").replace("{ default = false }", "{}") + output(IN_STRING)
+    caller = ON + 'variable "name" { default = "" }\n' + call("enabled = var.enabled", "name = var.name")
+    splat_ls.write({"main.tf": caller, "child/main.tf": child})
+    assert splat_ls("check --format concise").out.startswith("main.tf:5:")
+    (finding,) = check(block + output(IN_STRING))
+    assert finding.message == "Fails when `var.enabled` is false"
