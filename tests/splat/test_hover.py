@@ -26,14 +26,11 @@ var.hosts[*].nics[0].ip                  # `nics[0].ip` of each element
 var.hosts[*].nics[*].ip                  # A list of lists: the `ip` of each of `nics`, for each element
 var.hosts[*].nics[*]                     # A list of lists: the `nics` of each element
 var.hosts[*].nics[*].ports[*]            # A list of lists of lists: `nics[*].ports[*]` of each element
-var.hosts[*].gpu[*].id                   # A list of lists: the `id` of `gpu`, if not null, for each element
 var.hosts[*][*].name                     # A list of lists: the `name` of each element, if not null
 var.hosts[*].nics.*.ip[0]                # `nics.*.ip[0]` of each element
 var.hosts.*.nics[0]                      # The `nics` of the first element: `[0]` applies to the whole list
 var.hosts.*.name[var.on ? 1 : 0]         # The `name` of one element: `[var.on ? 1 : 0]` applies to the whole list
 var.hosts.*.nics.0.ip                    # `nics[0].ip` of each element
-var.users[*].mail                        # `var.users` is a map, not a list. Probably meant:
-var.hosts[*].mount[*].path               # `mount` is a map, not a list. Probably meant:
 var.site[*]                              # A list with the value in it, or an empty list if it's null
 var.site[*].index                        # A list with the `index` of `var.site`, or an empty list if that's null
 var.disks[*].size                        # The `size` of each element. Fails when `var.disks` is null
@@ -46,6 +43,20 @@ var.any[*].id                            # The `id` of each element. The code be
 @pytest.mark.parametrize(("expression", "sentence"), sentences_in(SENTENCES))
 def test_sentence(expression, sentence):
     assert said(expression, at=expression.index("*")) == sentence
+
+
+@pytest.mark.parametrize(
+    ("expression", "fact"),
+    [
+        ("var.users[*].mail", "`var.users` is a map"),
+        ("var.hosts[*].mount[*].path", "`mount` is a map"),
+        ("terraform_data.keyed[*].id", "Fails: `terraform_data.keyed` is a map"),
+        ("local.ports[*].port", "Fails: `local.ports` is an object"),
+    ],
+)
+def test_the_splat_of_a_map_gets_a_reason(expression, fact):
+    reason = "so the splat wraps it in a list instead of visiting its values"
+    assert said(expression, at=expression.index("*")) == f"{fact}, {reason}. Probably meant:"
 
 
 @pytest.mark.parametrize("example", examples_in(Path(__file__).with_name("hovers.txt")))

@@ -59,7 +59,8 @@ async def test_an_index_applies_to_each_element(write):
 async def test_a_map_gets_a_fix_instead_of_a_conversion(write):
     splat = write("var.users[*].id")
     assert await splat.diagnostics() == ["`var.users` is a map, not a list: use `values(var.users)[*].id`"]
-    assert await splat.hover() == ["`var.users` is a map, not a list. Probably meant:", "[for o in var.users : o.id]"]
+    reason = "`var.users` is a map, so the splat wraps it in a list instead of visiting its values"
+    assert await splat.hover() == [f"{reason}. Probably meant:", "[for o in var.users : o.id]"]
     assert await splat.first_fix() == "values(var.users)[*].id"
     assert await splat.conversions() == {}
 

@@ -12,10 +12,8 @@ from tests.support.hovers import SENTENCES_TF, explained, said, sentences_in
 SENTENCES = """
 terraform_data.some[*].id[0]             # Fails: `[0]` applies to each `id`, not to the list. It means:
 terraform_data.web[*].input.name         # Fails: `input` is null. It means:
-terraform_data.keyed[*].id               # Fails: `terraform_data.keyed` is a map. Probably meant:
 terraform_data.keyed[*]                  # A list with the whole map in it. Probably meant:
 local.holes[*].id                        # Fails: `local.holes[1]` has no `id`. It means:
-local.ports[*].port                      # Fails: `local.ports` is an object. Probably meant:
 var.hosts[*].nope                        # Fails: the elements have no `nope`. It means:
 var.hosts.*.nics[0].ip                   # Fails: `[0]` applies to the whole list, not to each element. It means:
 local.pair[*].id[0]                      # Fails: `[0]` applies to each `id`, not to the list. It means:

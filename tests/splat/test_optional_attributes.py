@@ -1,0 +1,71 @@
+"""The hover of `rules[*].redirect[*].host` warns that a list can't mix `[]` with `["a"]`."""
+
+import pytest
+
+from tests.support.editor import Editor
+from tests.support.folders import write
+from tests.support.terraform import json_values
+
+CAVEAT = "Fails if only some elements have `redirect`"
+RULE = "object({ redirect = optional(object({ host = string })) })"
+HOSTS = "var.rules[*].redirect[*].host"
+SOME = 'rules = [{}, { redirect = { host = "a" } }]\n'
+WARNED = [
+    (f"list({RULE})", HOSTS),
+    (f"set({RULE})", HOSTS),
+    (f"list({RULE})", f"flatten({HOSTS})"),
+    ("list(object({ redirect = optional(string) }))", "var.rules[*].redirect[*]"),
+]
+NOT_WARNED = [
+    (f"tuple([{RULE}, {RULE}])", HOSTS),
+    ('list(object({ redirect = optional(object({ host = string }), { host = "b" }) }))', HOSTS),
+    (f"list({RULE})", f"try({HOSTS}, [])"),
+    (f"list({RULE})", f"can({HOSTS})"),
+    (f"list({RULE})", "[for rule in var.rules : rule.redirect[*].host]"),
+]
+
+
+def variable(type_):
+    return f'variable "rules" {{ type = {type_} }}\n'
+
+
+def hover_and_codes(folder, type_, code):
+    file = Editor(folder).open("main.tf", f'{variable(type_)}output "a" {{ value = {code} }}\n')
+    return file.ask("hover", file.text.index("*"))["contents"]["value"], file.codes
+
+
+@pytest.mark.parametrize(("type_", "code"), WARNED)
+def test_the_hover_warns_without_a_finding(tmp_path, type_, code):
+    hover, codes = hover_and_codes(tmp_path, type_, code)
+    assert hover.partition("\n")[0].endswith(f". {CAVEAT}")
+    assert codes == []
+
+
+@pytest.mark.parametrize(("type_", "code"), NOT_WARNED)
+def test_code_that_works_gets_no_warning(tmp_path, type_, code):
+    hover, _ = hover_and_codes(tmp_path, type_, code)
+    assert "Fails" not in hover
+
+
+def test_a_required_attribute_gets_no_warning(tmp_path):
+    hover, _ = hover_and_codes(tmp_path, "list(object({ redirect = object({ host = string }) }))", HOSTS)
+    assert "Fails" not in hover
+
+
+@pytest.mark.parametrize("path", ["terraform.tfvars", "prod.tfvars"])
+def test_a_real_failure_replaces_the_warning(tmp_path, path):
+    write(tmp_path, {"dev.tfvars": 'name = "a"\n', "name.tf": 'variable "name" {}\n', path: "rules = [{}]\n"})
+    hover, _ = hover_and_codes(tmp_path, f"list({RULE})", HOSTS)
+    assert CAVEAT in hover
+    write(tmp_path, {path: SOME})
+    hover, _ = hover_and_codes(tmp_path, f"list({RULE})", HOSTS)
+    assert f"With `{path}`" in hover
+    assert CAVEAT not in hover
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(("type_", "code"), WARNED + NOT_WARNED)
+def test_the_engine_agrees(tmp_path, type_, code):
+    values = 'rules = [{}, { redirect = "a" }]\n' if "optional(string)" in type_ else SOME
+    results = json_values(tmp_path, [code], {"main.tf": variable(type_), "terraform.tfvars": values})
+    assert (results[code] is None) == ((type_, code) in WARNED)
