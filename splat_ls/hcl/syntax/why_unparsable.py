@@ -98,6 +98,9 @@ def _reason(text: str, token: Token, before: Sequence[Token], fitting: Collectio
     if reason := why_misplaced(text[token.start :], below_value=below_value):
         return reason
     word = token.text.strip("\r\n")
+    if word == "*" and before and before[-1].type == "LBRACK" and "FULL_SPLAT" in fitting_types(before[:-1]):
+        # Don't say that the bracket isn't closed, because a `]` may still follow, as in `x[*0]`.
+        return "Expected `]` after `[*`"
     bracket = _open_bracket(before)
     closer, closer_type = _CLOSERS.get(bracket, ("", ""))
     # Count the brackets too, because the closer may still follow: `{ a = f(1)) }` has a `)` too many, and lacks no `}`.
