@@ -73,6 +73,15 @@ test("a finding is explained, and a click applies a fix", async () => {
   await page.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
+test("a loop says why it fails, also away from its finding", async () => {
+  await setText(page, 'locals {\n  hosts = [{ id = "a" }]\n  ids = [for w in local.hosts[*].id : w.id]\n}');
+  await page.locator("#all", { hasText: "is a string" }).waitFor();
+  await page.locator(".cm-line", { hasText: "ids" }).getByText("for", { exact: true }).hover();
+  const tooltip = page.locator(".cm-tooltip", { hasText: "Probably meant" });
+  assert.equal(await tooltip.locator(".sentence").innerText(), "Fails: w is a string, so it has no id");
+  assert.doesNotMatch(await page.locator("#all").innerText(), /can be written as a splat/);
+});
+
 test("values are listed for each instance", async () => {
   await page.getByLabel("Examples").focus();
   await page.getByLabel("Examples").selectOption("See the value in each instance");

@@ -16,6 +16,8 @@ const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
 const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
 /** The words before a repair. They include its warnings and its place, as in "Probably meant (sorted by key), instead of `x[*]`". */
 const REPAIR_LABEL = /Probably meant(?: \([^()]*\))?(?:, .*)?(?=:$)/;
+/** The end of a sentence that introduces code. The playground has headings for that. */
+const LEAD_IN = /\. (?:It means|Probably meant.*):$/;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -142,6 +144,10 @@ function* explanation({ sentence = "", code, repair, results = [] }: Meaning, vi
   const rewrites = isWrong ? [] : actions.filter(({ kind }) => kind !== "quickfix");
   if (isSame && sentence !== "") {
     yield element("p", "sentence", ...inline(sentence));
+  } else if (!isSame && !hasMistake) {
+    // Say what's wrong, because no finding at this position does.
+    // For example, the finding of `[for w in x[*].id : w.id]` is at `w.id`, not at `for`.
+    yield element("p", "sentence", ...inline(sentence.replace(LEAD_IN, "")));
   }
   for (const { label, text } of results) {
     yield element("h2", "", label);
