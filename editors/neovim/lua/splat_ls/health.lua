@@ -16,9 +16,15 @@ local function check_program(program)
 end
 
 local function check_server()
-  local clients = vim.lsp.get_clients({ name = "splat_ls" })
+  -- Neovim has no public filter for a server that's still starting, so this uses the private `_uninitialized`.
+  local clients = vim.lsp.get_clients({ name = "splat_ls", _uninitialized = true })
   for _, client in ipairs(clients) do
-    health.ok(("Running. Open files: %d"):format(vim.tbl_count(client.attached_buffers)))
+    if client.initialized then
+      health.ok(("Running. Open files: %d"):format(vim.tbl_count(client.attached_buffers)))
+    else
+      local advice = "If that doesn't change, look for errors in " .. vim.lsp.log.get_filename()
+      health.warn("The server is still starting", advice)
+    end
   end
   -- Neovim only has `is_enabled` from 0.11.2 on.
   if vim.lsp.is_enabled and not vim.lsp.is_enabled("splat_ls") then
