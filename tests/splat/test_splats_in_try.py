@@ -87,6 +87,14 @@ def test_the_repair_comes_before_a_new_spelling(tmp_path):
     assert spelling["title"] == "Use `terraform_data.key[*].id`"
 
 
+def test_a_new_spelling_comes_first_if_the_rule_is_only_a_hint(tmp_path):
+    editor = Editor(tmp_path, options={"rules": {"splat-in-try": "hint"}})
+    file = editor.open("main.tf", KEY + OUTPUT.replace(TRY, "try(terraform_data.key.*.id, [var.own])"))
+    spelling, repair, *_ = file.actions(file.text.index("*"))
+    assert spelling["title"] == "Use `terraform_data.key[*].id`"
+    assert repair["title"] == "Use `coalescelist(terraform_data.key[*].id)`"
+
+
 @pytest.mark.parametrize(
     ("argument", "word"), [("one(terraform_data.key[*].id)", "one"), ("terraform_data.key[*].id", "*")]
 )

@@ -5,6 +5,7 @@ import pytest
 from splat_ls.base.span import apply_edits
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.terraform.semantic.context import contexts
+from tests.support.findings import check
 from tests.support.modules import module_of
 
 
@@ -82,3 +83,14 @@ def test_comments(old: str, new: str, is_replaced: bool) -> None:
 def test_indentation_leaves_heredocs_alone(newline: str) -> None:
     new = "g([\n       a,\n\n       <<EOT\n text\nEOT\n     ])".replace("\n", newline)
     assert replaced("f()", "f()", new) == "g([\n    a,\n\n    <<EOT\n text\nEOT\n  ])".replace("\n", newline)
+
+
+@pytest.mark.parametrize(("argument", "is_inside"), [("each.value", True), ("each.key", False)])
+def test_a_fix_is_only_inside_a_node_that_has_all_of_its_edits(argument, is_inside):
+    """The fix of this `for_each` also replaces an `each.key` in the block."""
+    text = f'resource "terraform_data" "a" {{\n  for_each = terraform_data.b[*].id\n  input = {argument}\n}}\n'
+    text += 'resource "terraform_data" "b" { count = 2 }\n'
+    module = module_of(text)
+    for_each, *_ = contexts(module, next(module.files["main.tf"].sections[0].attributes()))
+    (finding,) = check(text)
+    assert finding.fixes[0].is_inside(for_each) is is_inside

@@ -123,3 +123,9 @@ resource "terraform_data" "a" {
   input    = each.value.port
 #>           ^^^^^^^^^^^^^^^ error unknown-attribute: `each.value` is a string, so it has no `port`
 }
+
+### Each loop of an attribute has its own reads
+locals { a = [[for o in var.hosts[*].name : [o, o.port]], [for o in var.hosts[*].name : o.port]] }
+#>                                              ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `port`
+#>                                                                                      ^^^^^^ warning unknown-attribute: `o` is a string, so it has no `port`
+#> manual: Use `var.hosts` instead of `var.hosts[*].name`
