@@ -54,6 +54,33 @@ def test_an_empty_list_is_still_a_placeholder():
     assert codes(block + output(IN_STRING)) == []
 
 
+@pytest.mark.parametrize("default", ['""', "false"])
+def test_a_failure_that_no_splat_causes_stays_quiet(default):
+    block = BLOCK.replace('""', default)
+    assert codes(block + output("upper(try(terraform_data.a[0].id, null))")) == []
+
+
+def test_a_blank_that_switches_a_block_on_is_still_a_placeholder():
+    block = BLOCK.replace('var.name != "" ? 1 : 0', 'var.name != "" ? 2 : 1')
+    assert codes(block + output("(terraform_data.a[*].id)[1]")) == []
+
+
+def test_any_other_blank_of_a_caller_is_still_a_placeholder():
+    child = BLOCK + 'variable "own" {}\n' + output("concat(terraform_data.a[*].id, compact([var.own]))[0]")
+    caller = 'variable "name" { default = "" }\n' + call("own = var.name")
+    assert codes(f"{caller}#- child/main.tf\n{child}") == []
+
+
+def test_a_null_that_fails_in_a_called_module(splat_ls):
+    child = 'variable "id" { type = string }\n' + output('"id-${var.id}"')
+    main = BLOCK + call("id = terraform_data.a[*].id")
+    splat_ls.write({"main.tf": main, "child/main.tf": child})
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == main
+    splat_ls.write({"main.tf": BLOCK + call("id = one(terraform_data.a[*].id)")})
+    assert "This makes the module's `output.new` fail" in splat_ls("check").out
+
+
 def test_a_blank_that_a_call_passes_on():
     child = BLOCK.replace('{ default = "" }', "{}") + output(IN_STRING)
     caller = 'variable "label" { default = "" }\n' + call("name = var.label")
