@@ -13,6 +13,7 @@ resource "aws_instance" "web" { count = 2 }
     [
         ("[for name in var.hosts[*].name : name.name]", False),
         ("[for host in var.hosts : host.nmae]", False),
+        ("[for web in aws_instance.web : web.private_ipp]", False),
         ("try([for name in var.hosts[*].name : name.name], [])", False),
         # The mistake is outside the loop.
         ("upper([for host in var.hosts : host.name])", True),
