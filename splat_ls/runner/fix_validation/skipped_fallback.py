@@ -10,10 +10,10 @@ from itertools import pairwise
 
 from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.syntax.nodes import Call, Expression
+from splat_ls.hcl.value.scope import Scope
 from splat_ls.lint.fixes.fix import Caveat, Fix
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.runner.fix_validation.trial import Trial
-from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.optional_blocks import may_be_off, while_off
 from splat_ls.terraform.semantic.references import blocks_in
@@ -24,24 +24,26 @@ def warn_about_fallback(fix: Fix, trial: Trial) -> Fix:
 
     For example, if `x` is off, `try(one(x[*].id), "none")` is null instead of `"none"`.
     """
-    if any(_skips_fallback(trial, block) for block in blocks_in(trial.after, trial.after.node)):
-        return fix.with_warnings([Caveat.SKIPS_FALLBACK])
-    return fix
-
-
-def _skips_fallback(trial: Trial, block: Declaration) -> bool:
     before = trial.before
     old = _argument_and_fallback(before)
     new = _argument_and_fallback(trial.after)
-    if old is None or new is None or not may_be_off(before.module, block) or is_on(before, block):
-        return False
-    old_argument, _ = old
-    new_argument, fallback = new
-    scope = while_off(block, before.attribute.context_of(old_argument)).scope
+    if old is None or new is None:
+        return fix
+    old_argument, fallback = old
+    new_argument, _ = new
+    for block in dict.fromkeys(blocks_in(trial.after, trial.after.node)):
+        if may_be_off(before.module, block) and not is_on(before, block):
+            scope = while_off(before.attribute.context_of(old_argument), block).scope
+            if _loses_fallback(old_argument, new_argument, fallback, scope):
+                return fix.with_warnings([Caveat.SKIPS_FALLBACK])
+    return fix
+
+
+def _loses_fallback(old_argument: Expression, new_argument: Expression, fallback: Expression, scope: Scope) -> bool:
     result = evaluate(new_argument, scope)
     if not result.is_null and result.length != 0:
         return False
-    # The fix has to change the result, because the fix isn't to blame otherwise.
+    # Don't blame a fix that leaves the result as it was.
     # For example, `try(x[*].nmae, var.names)` already gives `[]` with its typo.
     if result.data == evaluate(old_argument, scope).data:
         return False

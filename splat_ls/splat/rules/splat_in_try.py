@@ -44,8 +44,8 @@ class SplatInTry(LatentRule):
 
     `coalescelist` makes the whole list sensitive if one element is, so a `for_each` or an output can refuse it.
 
-    This rule only checks blocks whose `count` is a conditional with a 0. It doesn't report a constant fallback such as
-    `null` or `""`. It also skips code that a condition, a loop, `count` or `for_each` may keep from running.
+    This rule only checks blocks whose `count` is a conditional that can choose 0. It doesn't report a constant fallback
+    such as `null` or `""`. It also skips code that a condition, a loop, `count` or `for_each` may keep from running.
 
     `fix` changes nothing, even with `--unsafe`, because a fallback that starts to apply can replace a resource.
     """
@@ -142,14 +142,14 @@ def _fails_if_both_are_off(argument: NodeContext, block: Declaration) -> bool:
 
     For example, if `x` and `z` are off, `try(one(x[*].id), z[0].id)` is null, but `try(x[0].id, z[0].id)` fails.
     """
-    call = while_off(block, argument.outer.parent)
+    call = while_off(argument.outer.parent, block)
     assert isinstance(call.node, Call)
     fallbacks = [fallback for fallback in call.node.arguments if fallback.start >= argument.node.end]
     switched_off = [block]
     for other in dict.fromkeys(other for fallback in fallbacks for other in blocks_in(call, fallback)):
         is_kept_on = any(are_opposite(argument.module, earlier, other) for earlier in switched_off)
         if other is not block and may_be_off(call.module, other) and not is_kept_on:
-            call = while_off(other, call)
+            call = while_off(call, other)
             switched_off.append(other)
     return len(switched_off) > 1 and all(evaluate(fallback, call.scope).error for fallback in fallbacks)
 

@@ -1,7 +1,4 @@
-"""Tells what code does while a block is *off*, which means that it has no instances.
-
-A plan only shows a block either on or off, so these functions don't depend on the defaults.
-"""
+"""Evaluates code as if a block were *off*, whatever the defaults are. A block is off if it has no instances."""
 
 from __future__ import annotations
 
@@ -38,7 +35,7 @@ def may_be_off(module: Module, block: Declaration) -> bool:
     return not is_on_with(deciding.inference.value)
 
 
-def while_off(block: Declaration, context: NodeContext) -> NodeContext:
+def while_off(context: NodeContext, block: Declaration) -> NodeContext:
     """Returns the same node in a variant of the module in which `block` is off. Requires `may_be_off`."""
     placed = block.placed(block.repetition.value)
     assert placed

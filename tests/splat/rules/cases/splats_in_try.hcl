@@ -264,3 +264,8 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
 #> manual: Use `terraform_data.maybe[0].id`
 }
+
+### A fallback that fails without a second block
+locals { a = try(one(terraform_data.maybe[*].id), "${var.name}-${terraform_data.maybe[0].id}") }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id`
