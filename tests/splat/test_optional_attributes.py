@@ -63,6 +63,17 @@ def test_a_real_failure_replaces_the_warning(tmp_path, path):
     assert CAVEAT not in hover
 
 
+@pytest.mark.parametrize("path", ["terraform.tfvars", "prod.tfvars"])
+def test_a_null_in_a_plan_replaces_the_warning(tmp_path, path):
+    type_ = "list(object({ redirect = optional(object({ tls = optional(object({ cert = string })) })) }))"
+    write(tmp_path, {"dev.tfvars": "rules = []\n"} if path == "prod.tfvars" else {})
+    write(tmp_path, {path: "rules = [{ redirect = {} }]\n"})
+    hover, codes = hover_and_codes(tmp_path, type_, "var.rules[*].redirect[*].tls.cert")
+    assert codes == ["fails-by-default"]
+    assert f"With `{path}`" in hover
+    assert CAVEAT not in hover
+
+
 @pytest.mark.engine
 @pytest.mark.parametrize(("type_", "code"), WARNED + NOT_WARNED)
 def test_the_engine_agrees(tmp_path, type_, code):
