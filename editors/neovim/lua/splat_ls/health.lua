@@ -22,7 +22,7 @@ local function check_server()
     if client.initialized then
       health.ok(("Running. Open files: %d"):format(vim.tbl_count(client.attached_buffers)))
     else
-      local advice = "If that doesn't change, look for errors in " .. vim.lsp.log.get_filename()
+      local advice = "If it never finishes starting, look for errors in " .. vim.lsp.log.get_filename()
       health.warn("The server is still starting", advice)
     end
   end
