@@ -113,3 +113,25 @@ def test_a_finding_stays_at_the_other_switch_of_its_block(splat_ls):
     assert splat_ls("check --format concise").out.startswith("main.tf:5:")
     (finding,) = check(block + output(IN_STRING))
     assert finding.message == "Fails when `var.enabled` is false"
+
+
+def test_a_finding_stays_at_a_blank_that_the_call_writes(splat_ls):
+    block = BLOCK.replace('{ default = "" }', "{}").replace("count = ", 'count = var.key != "" && ')
+    child = block + 'variable "key" {}\n' + output(IN_STRING)
+    caller = 'variable "name" { default = "" }\n' + call("name = var.name", 'key = ""')
+    splat_ls.write({"main.tf": caller, "child/main.tf": child})
+    assert splat_ls("check --format concise").out.startswith("main.tf:5:")
+
+
+@pytest.mark.parametrize("path", ["main.tf", "old.tf"])
+def test_a_use_does_not_take_the_entry_of_its_neighbor(splat_ls, path):
+    other_block = ON + 'resource "terraform_data" "b" { count = var.enabled ? 1 : 0 }\n'
+    shared_line = output('"${one(terraform_data.a[*].id)}-${terraform_data.b[0].id}"')
+    files = {"main.tf": BLOCK + other_block + shared_line}
+    files[path] = files.get(path, "") + OLD_USE
+    entries = [
+        {"path": "main.tf", "code": "fails-by-default", "text": shared_line.strip(), "count": 1},
+        {"path": path, "code": "fails-by-default", "text": OLD_USE, "count": 1},
+    ]
+    splat_ls.write({**files, "old.json": json.dumps({"version": 1, "findings": entries})})
+    assert splat_ls("check --baseline old.json").status == 0
