@@ -3,7 +3,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import pairwise
 
-from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Expression
 from splat_ls.hcl.syntax.used_names import UsedNames
 from splat_ls.hcl.value.guard import GuardKind
@@ -138,20 +137,19 @@ def _list_fix(splat: Splat, fallback: Expression) -> Fix | None:
 
 
 def _fails_if_both_are_off(argument: NodeContext, block: Declaration) -> bool:
-    """Returns whether each fallback of `argument` fails while `block` and the fallbacks' own blocks are off.
+    """Returns whether the last fallback of `argument` fails while `block` and another block are off.
 
     For example, if `x` and `z` are off, `try(one(x[*].id), z[0].id)` is null, but `try(x[0].id, z[0].id)` fails.
     """
     call = while_off(argument.outer.parent, block)
     assert isinstance(call.node, Call)
-    fallbacks = [fallback for fallback in call.node.arguments if fallback.start >= argument.node.end]
-    switched_off = [block]
-    for other in dict.fromkeys(other for fallback in fallbacks for other in blocks_in(call, fallback)):
-        is_kept_on = any(are_opposite(argument.module, earlier, other) for earlier in switched_off)
-        if other is not block and may_be_off(call.module, other) and not is_kept_on:
-            call = while_off(call, other)
-            switched_off.append(other)
-    return len(switched_off) > 1 and all(evaluate(fallback, call.scope).error for fallback in fallbacks)
+    last_fallback = call.node.arguments[-1]
+    for other in blocks_in(call, last_fallback):
+        if other is block or not may_be_off(call.module, other) or are_opposite(argument.module, block, other):
+            continue
+        if while_off(call, other).value(last_fallback).error:
+            return True
+    return False
 
 
 def _fallback(argument: NodeContext) -> Expression | None:

@@ -249,18 +249,12 @@ locals {
   e    = try(one(terraform_data.maybe[*].id), terraform_data.sized[0].id)
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
 #> manual: Use `terraform_data.maybe[0].id`
-  f    = try(one(terraform_data.maybe[*].id), terraform_data.new[0].id, terraform_data.old[0].id)
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
-#> manual: Use `terraform_data.maybe[0].id`
 }
 
 ### A fallback that works while both blocks are off
 resource "terraform_data" "a" { count = var.size }
 locals {
   a = try(one(terraform_data.maybe[*].id), length(terraform_data.a) > 0 ? terraform_data.a[0].id : "")
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
-#> manual: Use `terraform_data.maybe[0].id`
-  b = try(one(terraform_data.maybe[*].id), var.name, terraform_data.a[0].id)
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
 #> manual: Use `terraform_data.maybe[0].id`
 }
