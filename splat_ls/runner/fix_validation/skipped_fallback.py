@@ -40,15 +40,16 @@ def warn_about_fallback(fix: Fix, trial: Trial) -> Fix:
 
 
 def _loses_fallback(old_argument: Expression, new_argument: Expression, fallback: Expression, scope: Scope) -> bool:
+    """Returns whether the fix makes `try` return null or an empty collection instead of the value of `fallback`."""
     result = evaluate(new_argument, scope)
     if not result.is_null and result.length != 0:
         return False
-    # Don't blame a fix that leaves the result as it was.
-    # For example, `try(x[*].nmae, var.names)` already gives `[]` with its typo.
+    # Don't blame a fix that leaves the result as it was, because `try` already skips the fallback.
+    # For example, `try(x[*].nmae, var.names)` gives `[]` with or without its typo.
     if result.data == evaluate(old_argument, scope).data:
         return False
-    # The fallback must have a value to lose.
-    # For example, nothing is lost in `try(x[*].id, null)` or `try(x[*].id, [])`.
+    # A null fallback, or one that's as empty as the result, only stands for "nothing". So no value is lost.
+    # Examples are `try(x[*].id, null)` and `try(x[*].id, [])`.
     lost = evaluate(fallback, scope)
     are_both_empty = lost.length == result.length == 0
     return not lost.is_null and not are_both_empty
