@@ -93,7 +93,7 @@ def is_wrong_splat_for_any_input(blamed: BlamedFailure, argument: AttributeConte
 def without_placeholders(failure: ChildFailure, caller: Module) -> Module:
     """Returns the caller's plan, in which the variables that are placeholders for `failure` are unknown."""
     arguments = attributes_in(failure.attribute.calls[0].block)
-    return caller.with_unknown(placeholders(failure.site, caller, arguments))
+    return caller.with_unknown(placeholders(failure.site, caller, arguments, recurs_from=failure.recurs_from))
 
 
 def _blame_failures(caller: Module, call: Block) -> Iterator[BlamedFailure]:
@@ -138,7 +138,7 @@ def _passes_on_unmade_choice(failure: ChildFailure, caller: Module) -> bool:
     uses the calling module is expected to set one of them.
     """
     arguments = list(attributes_in(failure.attribute.calls[0].block))
-    unknown = placeholders(failure.site, caller, arguments)
+    unknown = placeholders(failure.site, caller, arguments, recurs_from=failure.recurs_from)
     variables = frozenset().union(*(variables_read(caller, placed) for placed in arguments))
     deciding_values = []
     for variable in sorted(variables - unknown):

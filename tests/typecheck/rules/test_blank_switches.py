@@ -115,12 +115,22 @@ def test_a_finding_stays_at_the_other_switch_of_its_block(splat_ls):
     assert finding.message == "Fails when `var.enabled` is false"
 
 
-def test_a_finding_stays_at_a_blank_that_the_call_writes(splat_ls):
-    block = BLOCK.replace('{ default = "" }', "{}").replace("count = ", 'count = var.key != "" && ')
-    child = block + 'variable "key" {}\n' + output(IN_STRING)
-    caller = 'variable "name" { default = "" }\n' + call("name = var.name", 'key = ""')
+@pytest.mark.parametrize(
+    ("condition", "use", "key"),
+    [
+        ('var.key != "" && ', IN_STRING, '""'),
+        ('var.key != "" && ', IN_STRING, 'var.enabled ? var.name : ""'),
+        ("var.key && ", IN_STRING, "false"),
+        ("", 'join(",", [one(terraform_data.a[*].id), var.key])', "null"),
+    ],
+)
+def test_a_finding_stays_at_an_argument_that_fails_without_the_blank(splat_ls, condition, use, key):
+    """The caller has a block with the same address as the child's block."""
+    block = BLOCK.replace('{ default = "" }', "{}").replace("count = ", f"count = {condition}")
+    child = block + 'variable "key" {}\n' + output(use)
+    caller = call("name = var.name", f"key = {key}") + ON + BLOCK
     splat_ls.write({"main.tf": caller, "child/main.tf": child})
-    assert splat_ls("check --format concise").out.startswith("main.tf:5:")
+    assert splat_ls("check --format concise").out.startswith("main.tf:4:")
 
 
 @pytest.mark.parametrize("path", ["main.tf", "old.tf"])
