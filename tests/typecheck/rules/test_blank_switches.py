@@ -125,7 +125,7 @@ def test_a_finding_stays_at_the_other_switch_of_its_block(splat_ls):
     ],
 )
 def test_a_finding_stays_at_an_argument_that_fails_without_the_blank(splat_ls, condition, use, key):
-    """The caller has a block with the same address as the child's block."""
+    """The caller's own block has the same address as the child's, so that its switch could be counted by mistake."""
     block = BLOCK.replace('{ default = "" }', "{}").replace("count = ", f"count = {condition}")
     child = block + 'variable "key" {}\n' + output(use)
     caller = call("name = var.name", f"key = {key}") + ON + BLOCK
