@@ -263,3 +263,16 @@ locals {
 locals { a = try(one(terraform_data.maybe[*].id), "${var.name}-${terraform_data.maybe[0].id}") }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
 #> manual: Use `terraform_data.maybe[0].id`
+
+### Only the last fallback decides, so the label is needless if an earlier fallback works
+resource "terraform_data" "a" { count = var.size }
+resource "terraform_data" "new" { count = length(var.names) == 0 ? 1 : 0 }
+resource "terraform_data" "old" { count = length(var.names) > 0 ? 2 : 0 }
+locals {
+  a = try(one(terraform_data.maybe[*].id), var.name, terraform_data.a[0].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+  b = try(one(terraform_data.maybe[*].id), terraform_data.new[0].id, terraform_data.old[0].id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+}
