@@ -16,6 +16,14 @@ USES = [
 ]
 OLD_USE = 'output "old" { value = terraform_data.a[0].id }'
 ON = 'variable "enabled" { default = false }\n'
+OTHER_BLOCK = ON + 'resource "terraform_data" "b" { count = var.enabled ? 1 : 0 }\n'
+SHARED_LINE = 'output "shared" { value = "${one(terraform_data.a[*].id)}-${terraform_data.b[0].id}" }\n'
+
+
+def baseline(*lines):
+    """Returns a baseline with one entry for each `(path, text)`."""
+    entries = [{"path": path, "code": "fails-by-default", "text": text.strip(), "count": 1} for path, text in lines]
+    return json.dumps({"version": 1, "findings": entries})
 
 
 def output(code):
@@ -98,9 +106,7 @@ def test_a_comment_hides_a_use_above_the_old_one(splat_ls, use, path):
 
 @pytest.mark.parametrize("use", USES)
 def test_a_baseline_hides_a_use_above_the_old_one(splat_ls, use):
-    entry = {"path": "main.tf", "code": "fails-by-default", "text": OLD_USE, "count": 1}
-    baseline = json.dumps({"version": 1, "findings": [entry]})
-    splat_ls.write({"main.tf": f"{BLOCK}{output(use)}{OLD_USE}\n", "old.json": baseline})
+    splat_ls.write({"main.tf": f"{BLOCK}{output(use)}{OLD_USE}\n", "old.json": baseline(("main.tf", OLD_USE))})
     assert splat_ls("check").status == 1
     assert splat_ls("check --baseline old.json").status == 0
 
@@ -135,13 +141,21 @@ def test_a_finding_stays_at_an_argument_that_fails_without_the_blank(splat_ls, c
 
 @pytest.mark.parametrize("path", ["main.tf", "old.tf"])
 def test_a_use_does_not_take_the_entry_of_its_neighbor(splat_ls, path):
-    other_block = ON + 'resource "terraform_data" "b" { count = var.enabled ? 1 : 0 }\n'
-    shared_line = output('"${one(terraform_data.a[*].id)}-${terraform_data.b[0].id}"')
-    files = {"main.tf": BLOCK + other_block + shared_line}
+    files = {"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE}
     files[path] = files.get(path, "") + OLD_USE
-    entries = [
-        {"path": "main.tf", "code": "fails-by-default", "text": shared_line.strip(), "count": 1},
-        {"path": path, "code": "fails-by-default", "text": OLD_USE, "count": 1},
-    ]
-    splat_ls.write({**files, "old.json": json.dumps({"version": 1, "findings": entries})})
+    splat_ls.write({**files, "old.json": baseline(("main.tf", SHARED_LINE), (path, OLD_USE))})
+    assert splat_ls("check --baseline old.json").status == 0
+
+
+def test_a_use_without_an_entry_is_shown_instead_of_its_neighbor(splat_ls):
+    splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))})
+    finding, _ = splat_ls("check --baseline old.json --format concise").out.split("\n", 1)
+    assert finding.endswith("Fails when `var.name` is empty")
+
+
+def test_a_neighbor_keeps_its_entry_if_its_first_use_has_none(splat_ls):
+    other_block = BLOCK.replace("name", "label").replace('"a"', '"b"')
+    first_use = 'output "first" { value = "id-${one(terraform_data.b[*].id)}" }\n'
+    old = baseline(("main.tf", OLD_USE), ("main.tf", SHARED_LINE))
+    splat_ls.write({"main.tf": f"{BLOCK}{other_block}{OLD_USE}\n{first_use}{SHARED_LINE}", "old.json": old})
     assert splat_ls("check --baseline old.json").status == 0

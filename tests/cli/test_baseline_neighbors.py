@@ -1,0 +1,125 @@
+"""A baseline entry accepts the findings of one variable, even if another variable's finding is on the same line."""
+
+import json
+import random
+import re
+
+import pytest
+
+from tests.support.engine import SEED
+
+UPDATE = "check --baseline old.json --update-baseline"
+SWITCHES = {
+    "flag": ('variable "@" { default = %s }\nresource "terraform_data" "@" { count = var.@ ? 1 : 0 }\n', True, False),
+    "text": ('variable "@" { default = %s }\nresource "terraform_data" "@" { count = var.@ == "" ? 0 : 1 }\n', "x", ""),
+    "list": ('variable "@" {\n  type    = list(string)\n  default = %s\n}\n', ["x"], None),
+}
+"""For each kind of variable: its declarations, a default that works, and a default that fails."""
+FAILING_USES = [
+    ("flag", "terraform_data.@[0].id"),
+    ("text", "terraform_data.@[0].id"),
+    ("text", '"id-${one(terraform_data.@[*].id)}"'),
+    ("list", "length(var.@)"),
+]
+INDEX = "terraform_data.@[0].id"
+
+
+def declarations(off, kind="flag"):
+    """Declares the variables `a`, `b` and `c`. The uses of those in `off` fail."""
+    text, working, failing = SWITCHES[kind]
+    return "".join(text.replace("@", name) % json.dumps(failing if name in off else working) for name in "abc")
+
+
+def outputs(lines, use=INDEX):
+    """Returns an output for each word of `lines`. For example, the output for "ab" uses `a`, and then `b`."""
+    text = ""
+    for names in lines.split():
+        uses = ", ".join(use.replace("@", name) for name in names)
+        text += f'output "{names}" {{ value = [{uses}] }}\n'
+    return text
+
+
+def shown(splat_ls, arguments=""):
+    """Returns the file, line and variable of each finding that the baseline doesn't accept."""
+    ran = splat_ls(f"check --baseline old.json --format concise {arguments}")
+    found = re.findall(r"(?m)^(\S+:\d+):\d+: warning.*?`(var\.\w+)`", ran.out)
+    assert ran.status == (1 if found else 0), ran
+    return found
+
+
+@pytest.mark.parametrize(("kind", "use"), FAILING_USES)
+@pytest.mark.parametrize(
+    ("lines", "other_lines", "place"),
+    [
+        ("ab", "", "main.tf:1"),
+        ("a ab", "", "main.tf:2"),
+        ("ab a", "", "main.tf:1"),
+        ("ba a", "", "main.tf:1"),
+        ("ba", "a", "main.tf:1"),
+        ("a ab cb c", "", "main.tf:2"),
+        ("ac bac", "", "main.tf:2"),
+    ],
+)
+def test_a_new_failure_beside_an_accepted_one(splat_ls, kind, use, lines, other_lines, place):
+    splat_ls.write({"main.tf": outputs(lines, use), "other.tf": outputs(other_lines, use)})
+    splat_ls.write({"variables.tf": declarations("ac", kind)})
+    splat_ls(UPDATE)
+    assert shown(splat_ls) == []
+    splat_ls.write({"variables.tf": declarations("abc", kind)})
+    assert shown(splat_ls) == [(place, "var.b")]
+    assert shown(splat_ls, "main.tf") == [(place, "var.b")]
+    splat_ls(UPDATE)
+    assert shown(splat_ls) == []
+
+
+def test_a_new_failure_that_comes_first_takes_the_only_entry(splat_ls):
+    """Nothing says which finding the entry is for. The check still fails at the right line."""
+    splat_ls.write({"main.tf": outputs("ba"), "variables.tf": declarations("a")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.a")]
+
+
+def test_a_new_failure_is_also_shown_in_its_other_files(splat_ls):
+    splat_ls.write({"main.tf": outputs("ba a"), "other.tf": outputs("b"), "variables.tf": declarations("a")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b"), ("other.tf:1", "var.b")]
+    assert shown(splat_ls, "other.tf") == [("other.tf:1", "var.b")]
+
+
+@pytest.mark.parametrize("line", ["ab", "ba"])
+def test_neighbors_that_fail_in_different_environments(splat_ls, line):
+    splat_ls.write({"main.tf": outputs(line), "variables.tf": declarations("")})
+    splat_ls.write({"dev.tfvars": "a = false\nb = true\n", "prod.tfvars": "a = true\nb = true\n"})
+    splat_ls(UPDATE)
+    splat_ls.write({"prod.tfvars": "a = true\nb = false\n"})
+    assert [place for place, _ in shown(splat_ls)] == ["main.tf:1"]
+
+
+@pytest.mark.parametrize(("path", "name"), [("main.tf", "new"), ("other.tf", "old")])
+def test_another_block_of_the_same_variable_is_new_on_another_line(splat_ls, path, name):
+    """In other.tf, the new use starts with the same line as the accepted use."""
+    use = 'output "%s" { value = coalescelist(\n  terraform_data.%s[*].id) }\n'
+    second_block = 'resource "terraform_data" "second" { count = var.a ? 1 : 0 }\n'
+    files = {"main.tf": use % ("old", "a"), "other.tf": ""}
+    splat_ls.write({**files, "variables.tf": declarations("a") + second_block})
+    splat_ls(UPDATE)
+    splat_ls.write({path: use % (name, "second") + files[path]})
+    assert shown(splat_ls, "--ignore duplicate-name") == [(f"{path}:1", "var.a")]
+
+
+@pytest.mark.parametrize("round_", range(40))
+def test_a_new_failure_in_random_lines_fails_the_check(splat_ls, round_):
+    """Each accepted variable also has a line of its own, so the baseline shows which findings it was written for."""
+    rng = random.Random(f"{SEED} {round_}")
+    kind, use = rng.choice(FAILING_USES)
+    lines = {"main.tf": [], "other.tf": []}
+    for names in ["a", "c", *rng.sample(["ab", "ba", "bc", "cb", "abc", "bca", "cba"], 3)]:
+        rng.choice(list(lines.values())).append(names)
+    splat_ls.write({path: outputs(" ".join(rng.sample(own, len(own))), use) for path, own in lines.items()})
+    splat_ls.write({"variables.tf": declarations("ac", kind)})
+    splat_ls(UPDATE)
+    assert shown(splat_ls) == []
+    splat_ls.write({"variables.tf": declarations("abc", kind)})
+    assert {variable for _, variable in shown(splat_ls)} == {"var.b"}
