@@ -1,0 +1,135 @@
+"""Each null inside a variable that somebody has set is a cause of its own, however the code spells it."""
+
+import json
+import re
+from itertools import combinations
+
+import pytest
+
+from tests.support.terraform import json_values
+
+DECLARATIONS = """variable "services" {
+  type = list(object({
+    name   = string
+    health = optional(object({ path = string, port = number }))
+    backup = optional(object({ vault = string }))
+    owner  = optional(string)
+    paths  = optional(list(string), [])
+  }))
+}
+variable "hosts" { type = list(object({ name = string, ip = string })) }
+variable "stage" { default = "dev" }
+variable "unset" {
+  type    = list(object({ owner = optional(string), port = optional(number) }))
+  default = [{}]
+}
+resource "terraform_data" "always" {}
+resource "terraform_data" "in_prod" { count = var.stage == "prod" ? 1 : 0 }
+locals {
+  by_name = { for service in var.services : service.name => service }
+  with_id = [for service in var.services : merge(service, { id = terraform_data.always.id })]
+}
+"""
+VALUES = """services = [
+  { name = "web", health = { path = "/", port = 80 }, backup = { vault = "v" }, owner = "ann", paths = ["/a"] },
+  { name = "worker" },
+]
+hosts = []
+"""
+FILES = {"variables.tf": DECLARATIONS, "terraform.tfvars": VALUES}
+HEALTH = "var.services[*].health.path"
+PATHS = "var.services[*].paths[0]"
+OWNERS = 'join(",", var.services[*].owner)'
+DIFFERENT = [
+    *combinations([HEALTH, PATHS, OWNERS, "var.services[*].backup.vault"], 2),
+    ("local.with_id[*].health.path", "local.with_id[*].paths[0]"),
+]
+SAME = [
+    (HEALTH, "var.services[*].health.port"),
+    (HEALTH, "[for service in var.services : service.health.port]"),
+    (HEALTH, "[for health in var.services[*].health : health.port]"),
+    (HEALTH, "values(local.by_name)[*].health.port"),
+    (HEALTH, 'lookup(reverse(var.services)[0].health, "port", 80)'),
+    (OWNERS, "[for service in var.services : upper(service.owner)]"),
+    (PATHS, "[for service in var.services : service.paths[0]]"),
+    ("element(var.hosts[*].name, 0)", "var.hosts[0].ip"),
+    ("element(var.hosts[*].name, 0)", '"ip-${one(var.hosts[*].ip)}"'),
+    ("terraform_data.in_prod[0].id", '"id-${one(terraform_data.in_prod[*].id)}"'),
+    ('join(",", var.unset[*].owner)', "max(var.unset[*].port...)"),
+]
+CHECK = "check --baseline old.json"
+
+
+def output(name, code, comment=""):
+    return f'output "{name}" {{ value = {code} }}{comment}\n'
+
+
+def lines(ran):
+    return re.findall(r"(?m)^main\.tf:(\d+):\d+: warning\[fails-by-default\]", ran.out)
+
+
+@pytest.mark.parametrize(("first", "second"), DIFFERENT + SAME)
+def test_only_another_cause_gets_a_second_finding(splat_ls, first, second):
+    shown = ["2"] if (first, second) in DIFFERENT else []
+    splat_ls.write({**FILES, "main.tf": output("a", first)})
+    splat_ls(CHECK)
+    splat_ls.write({"main.tf": output("a", first) + output("b", second)})
+    assert lines(splat_ls("check")) == ["1", *shown]
+    assert lines(splat_ls(CHECK)) == shown
+    splat_ls.write({"main.tf": output("a", first, " # splat-ls: ignore[fails-by-default]") + output("b", second)})
+    assert lines(splat_ls("check")) == shown
+
+
+@pytest.mark.parametrize(
+    ("first", "arguments"),
+    [
+        (HEALTH, "for_each = local.by_name\n  input = each.value.health.port"),
+        (OWNERS, "for_each = toset(var.services[*].owner)"),
+    ],
+)
+def test_a_block_that_fails_for_the_same_null(splat_ls, first, arguments):
+    block = f'resource "terraform_data" "b" {{\n  {arguments}\n}}\n'
+    splat_ls.write({**FILES, "main.tf": block})
+    assert len(lines(splat_ls("check"))) == 1
+    splat_ls.write({"main.tf": output("a", first) + block})
+    assert lines(splat_ls("check")) == ["1"]
+
+
+def test_a_null_and_an_empty_list_in_a_default_without_a_type(splat_ls):
+    variable = 'variable "services" { default = [{ name = "worker", health = null, paths = [] }] }\n'
+    splat_ls.write({"main.tf": output("a", HEALTH) + output("b", PATHS) + variable})
+    assert lines(splat_ls("check")) == ["1", "2"]
+
+
+@pytest.mark.parametrize(
+    "uses", [("module.net.ids[0]", '"id-${one(module.net.ids)}"'), ("module.net.vpc.id", "upper(module.net.name)")]
+)
+def test_the_empty_block_of_a_called_module_is_one_cause(splat_ls, uses):
+    child = 'variable "stage" {}\nresource "terraform_data" "a" { count = var.stage == "prod" ? 1 : 0 }\n'
+    child += output("ids", "terraform_data.a[*].id")
+    child += output("vpc", "try(terraform_data.a[0], null)")
+    child += output("name", 'length(terraform_data.a) > 0 ? "main" : null')
+    call = 'module "net" {\n  source = "./net"\n  stage  = var.stage\n}\n'
+    splat_ls.write({**FILES, "net/main.tf": child})
+    for chosen in (uses, uses[1:]):
+        splat_ls.write({"main.tf": "".join(map(output, "ab", chosen)) + call})
+        assert lines(splat_ls("check")) == ["1"]
+
+
+@pytest.mark.parametrize(
+    "uses",
+    [[HEALTH, PATHS], [f"[{HEALTH}, {PATHS}]"], [f"[{PATHS}, {HEALTH}]", HEALTH], [HEALTH, f"[{PATHS}, {HEALTH}]"]],
+)
+def test_a_baseline_from_when_the_variable_was_the_cause(splat_ls, uses):
+    """Such a baseline has one entry for each line."""
+    outputs = [output(f"o{number}", use) for number, use in enumerate(uses)]
+    entries = [{"path": "main.tf", "code": "fails-by-default", "text": line.strip(), "count": 1} for line in outputs]
+    splat_ls.write({**FILES, "main.tf": "".join(outputs), "old.json": json.dumps({"version": 1, "findings": entries})})
+    assert len(lines(splat_ls("check"))) == 2
+    assert splat_ls(CHECK).status == 0
+
+
+@pytest.mark.engine
+def test_each_use_fails_in_the_engine(tmp_path):
+    uses = list(dict.fromkeys(use for pair in DIFFERENT + SAME for use in pair))
+    assert json_values(tmp_path, uses, FILES) == dict.fromkeys(uses)
