@@ -17,6 +17,7 @@ variable "tags" {
 }
 """
 SIZES = "[for o in var.hosts : o.disk == null ? [] : [o.disk.size]]"
+REASON = "only some elements have `disk`, so the results have different types"
 MEANINGS = {
     "var.hosts[*].mail": "[for o in var.hosts : o.mail]",
     "var.hosts[*].name[0]": "[for o in var.hosts : o.name[0]]",
@@ -54,10 +55,7 @@ def test_the_hover_shows_what_a_mistake_means(tmp_path, splat, meaning):
 @pytest.mark.parametrize(("splat", "repair"), REPAIRS.items())
 def test_a_splat_with_mixed_results_becomes_a_loop(tmp_path, splat, repair):
     file = Editor(tmp_path, hover_format="plaintext").open("main.tf", module(splat))
-    assert hover(file) == [
-        "With the default of `var.hosts`, the results have different types. Probably meant:",
-        SIZES,
-    ]
+    assert hover(file) == [f"With the default of `var.hosts`, {REASON}. Probably meant:", SIZES]
     assert file.after(quick_fixes(file)[0]) == module(repair)
 
 
@@ -85,7 +83,7 @@ def test_mixed_results_in_one_environment(tmp_path):
     (tmp_path / "dev.tfvars").write_text('hosts = [{ name = "a" }]')
     (tmp_path / "prod.tfvars").write_text('hosts = [{ name = "a" }, { name = "b", disk = { size = 1 } }]')
     file = Editor(tmp_path, hover_format="plaintext").open("main.tf", module("var.hosts[*].disk[*].size"))
-    assert hover(file) == ["With `prod.tfvars`, the results have different types. Probably meant:", SIZES]
+    assert hover(file) == [f"With `prod.tfvars`, {REASON}. Probably meant:", SIZES]
     assert [file.after(action) for action in quick_fixes(file)] == [module(SIZES)]
 
 

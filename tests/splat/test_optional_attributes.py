@@ -3,6 +3,7 @@
 import pytest
 
 from tests.support.editor import Editor
+from tests.support.findings import check
 from tests.support.folders import write
 from tests.support.terraform import json_values
 
@@ -23,6 +24,17 @@ NOT_WARNED = [
     (f"list({RULE})", f"can({HOSTS})"),
     (f"list({RULE})", "[for rule in var.rules : rule.redirect[*].host]"),
 ]
+NESTED = "list(object({ redirect = optional(object({ tls = optional(object({ cert = string })) })) }))"
+CERTS = "var.rules[*].redirect[*].tls[*].cert"
+WITH_TLS = '{ redirect = { tls = { cert = "a" } } }'
+TLS_IN_SOME = f"[{WITH_TLS}, {{ redirect = {{}} }}]"
+FAILING = [
+    (f"[{WITH_TLS}, {{}}]", CERTS, "only some elements have `redirect`, so "),
+    (TLS_IN_SOME, CERTS, "only some elements have `tls`, so "),
+    (TLS_IN_SOME, "var.rules[*].redirect.tls[*]", "only some elements have `redirect.tls`, so "),
+    (f"[{WITH_TLS}, null]", "var.rules[*][*].redirect", ""),
+]
+"""For a variable of the type `NESTED`: its value, a splat that fails, and the reason in the message."""
 
 
 def variable(type_):
@@ -59,16 +71,29 @@ def test_a_real_failure_replaces_the_warning(tmp_path, path):
     assert CAVEAT in hover
     write(tmp_path, {path: SOME})
     hover, _ = hover_and_codes(tmp_path, f"list({RULE})", HOSTS)
-    assert f"With `{path}`" in hover
+    assert hover.startswith(f"With `{path}`, only some elements have `redirect`, so the results have different types. ")
     assert CAVEAT not in hover
+
+
+@pytest.mark.parametrize(("value", "code", "reason"), FAILING)
+def test_the_finding_names_what_only_some_elements_have(value, code, reason):
+    module = f'{variable(NESTED)}output "a" {{ value = {code} }}\n#- terraform.tfvars\nrules = {value}\n'
+    (finding,) = check(module)
+    assert finding.message == f"With terraform.tfvars, {reason}the results have different types"
+
+
+def test_the_finding_at_a_call_has_the_reason_too():
+    call = f'module "a" {{\n  source = "./child"\n  {SOME}}}\n'
+    child = variable(f"list({RULE})") + f'output "a" {{ value = {HOSTS} }}\n'
+    (finding,) = check(f"{call}#- child/main.tf\n{child}")
+    assert finding.message.endswith("fail: only some elements have `redirect`, so the results have different types")
 
 
 @pytest.mark.parametrize("path", ["terraform.tfvars", "prod.tfvars"])
 def test_a_null_in_a_plan_replaces_the_warning(tmp_path, path):
-    type_ = "list(object({ redirect = optional(object({ tls = optional(object({ cert = string })) })) }))"
     write(tmp_path, {"dev.tfvars": "rules = []\n"} if path == "prod.tfvars" else {})
     write(tmp_path, {path: "rules = [{ redirect = {} }]\n"})
-    hover, codes = hover_and_codes(tmp_path, type_, "var.rules[*].redirect[*].tls.cert")
+    hover, codes = hover_and_codes(tmp_path, NESTED, "var.rules[*].redirect[*].tls.cert")
     assert codes == ["fails-by-default"]
     assert f"With `{path}`" in hover
     assert CAVEAT not in hover
@@ -80,3 +105,10 @@ def test_the_engine_agrees(tmp_path, type_, code):
     values = 'rules = [{}, { redirect = "a" }]\n' if "optional(string)" in type_ else SOME
     results = json_values(tmp_path, [code], {"main.tf": variable(type_), "terraform.tfvars": values})
     assert (results[code] is None) == ((type_, code) in WARNED)
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(("value", "code"), [case[:2] for case in FAILING])
+def test_the_engine_refuses_the_reported_code(tmp_path, value, code):
+    files = {"main.tf": variable(NESTED), "terraform.tfvars": f"rules = {value}\n"}
+    assert json_values(tmp_path, [code], files) == {code: None}

@@ -52,6 +52,7 @@ from splat_ls.lint.messages.type_words import (
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import exact_address
 from splat_ls.terraform.semantic.splat_site import SplatRole
+from splat_ls.terraform.semantic.splats import splats
 
 _WRONG_VALUES: Final = {
     "formatlist": "takes lists of the same length",
@@ -114,8 +115,22 @@ def _describe_operation(site: FailureSite) -> Reason:
         case _, For():
             return "Several elements have the same key"
         case _ if site.has_mixed_results:
-            return "The results have different types"
+            return _describe_mixed_results(site)
     return f"{operand} has no result"
+
+
+def _describe_mixed_results(site: FailureSite) -> str:
+    """Returns the sentence for a splat whose results differ in type.
+
+    The sentence names the source of an inner splat that's only null for some elements, because null gives `[]`.
+    For example, `var.rules[*].redirect[*].host` gives `[]` for a rule without `redirect`, and `["a"]` for another rule.
+    """
+    for splat in splats(site.context):
+        sources = [source for source, _ in site.attribute.inference.visits.get(id(splat.star), ())]
+        is_partly_null = len({source.is_null for source in sources}) > 1
+        if is_partly_null and splat.site.outer and splat.own_source:
+            return f"Only some elements have {as_code(splat.own_source)}, so the results have different types"
+    return "The results have different types"
 
 
 def describe_catch(site: FailureSite) -> str | None:
