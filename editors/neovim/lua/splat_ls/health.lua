@@ -6,6 +6,7 @@ local function check_program(program)
   if vim.fn.executable(program) == 0 then
     health.error(("`%s` isn't installed, or isn't on your PATH"):format(program), {
       "Install it as described in the README of splat-ls.",
+      "If you've installed it with uv, run `uv tool update-shell`, and start Neovim from a new terminal.",
       'Or name it: `vim.lsp.config("splat_ls", { cmd = { "/path/to/splat-ls", "serve" } })`',
     })
     return
@@ -31,6 +32,7 @@ local function check_server()
     health.warn("Not enabled", '`vim.lsp.enable("splat_ls")`')
   elseif #clients == 0 then
     health.info("Not running. It starts when you open a `.tf` or `.tofu` file.")
+    health.info("If it doesn't start, or has stopped, look for errors in " .. vim.lsp.log.get_filename())
   end
 end
 
