@@ -41,6 +41,7 @@ class Client:
             "publishDiagnostics": {"relatedInformation": True},
             "codeAction": {
                 "codeActionLiteralSupport": {"codeActionKind": {"valueSet": ["quickfix"]}},
+                "dataSupport": True,
                 "resolveSupport": {"properties": ["edit"]},
             },
         }

@@ -10,6 +10,7 @@ from tests.support.editor import LITERALS, Editor
 from tests.support.terraform import write
 
 AMBIGUOUS = 'output "one" { value = jsonencode({ Resource = aws_eip.a.id }) }\n'
+RESOLVES_EDITS = {"resolveSupport": {"properties": ["edit"]}}
 
 
 @pytest.fixture
@@ -35,8 +36,11 @@ def test_edits_are_those_of_an_explicit_request(editor, tmp_path):
     assert editor.can["codeActionProvider"]["resolveProvider"]
 
 
-def test_client_that_cannot_resolve_gets_the_edits_at_once(tmp_path):
-    file = Editor(tmp_path).open("main.tf", BLOCK + IDS + IPS)
+@pytest.mark.parametrize(
+    "support", [{}, {"dataSupport": True}, RESOLVES_EDITS, {**RESOLVES_EDITS, "dataSupport": False}]
+)
+def test_client_that_cannot_resolve_gets_the_edits_at_once(tmp_path, support):
+    file = Editor(tmp_path, text_document={"codeAction": {**LITERALS, **support}}).open("main.tf", BLOCK + IDS + IPS)
     (action,) = updates(file)
     assert "values(aws_eip.a)[*].public_ip" in file.after(action)
 
@@ -66,7 +70,7 @@ def test_message_says_what_is_left(editor):
 
 
 def test_client_that_cannot_resolve_the_command_is_told_what_is_left(tmp_path):
-    editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, "resolveSupport": {"properties": ["edit"]}}})
+    editor = Editor(tmp_path, text_document={"codeAction": {**LITERALS, **RESOLVES_EDITS, "dataSupport": True}})
     (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS + AMBIGUOUS))
     assert editor.ask("codeAction/resolve", offered)["command"] == offered["command"]
     (message,) = editor.messages
