@@ -80,6 +80,29 @@ def test_a_new_failure_that_comes_first_takes_the_only_entry(splat_ls):
     assert shown(splat_ls) == [("main.tf:1", "var.a")]
 
 
+def test_an_accepted_finding_keeps_the_entries_of_its_later_uses(splat_ls):
+    splat_ls.write({"main.tf": outputs("b ab ba"), "variables.tf": declarations("a")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
+def test_a_new_failure_of_another_kind(splat_ls):
+    line = 'output "x" { value = "${one(terraform_data.a[*].id)}-${terraform_data.b[0].id}" }\n'
+    splat_ls.write({"main.tf": line, "variables.tf": declarations("a")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
+def test_a_new_switch_beside_an_accepted_one(splat_ls):
+    splat_ls.write({".splat-ls.toml": '[rules]\nfails-when-off = "warning"\n', "main.tf": outputs("a ab")})
+    splat_ls.write({"variables.tf": declarations("").replace("var.b ? 1 : 0", "1")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("")})
+    assert shown(splat_ls) == [("main.tf:2", "var.b")]
+
+
 def test_a_new_failure_is_also_shown_in_its_other_files(splat_ls):
     splat_ls.write({"main.tf": outputs("ba a"), "other.tf": outputs("b"), "variables.tf": declarations("a")})
     splat_ls(UPDATE)

@@ -78,6 +78,16 @@ def test_an_entry_for_the_first_use_alone_hides_the_other_files(splat_ls):
         assert found(splat_ls, f"--baseline old.json {arguments}") == []
 
 
+def test_a_later_use_without_an_entry_leaves_its_neighbor_hidden(splat_ls):
+    """0.2.0 only stored the first use, so the second line's entry is for `var.teams.users`."""
+    lines = [output("a", USES["flatten"][0]), output("b", f"[{USES['flatten'][0]}, var.teams.users]")]
+    entries = [{"path": "a.tf", "code": "missing-splat", "text": line.strip(), "count": 1} for line in lines]
+    splat_ls.write({"main.tf": DECLARATIONS, "a.tf": "".join(lines)})
+    splat_ls.write({"old.json": json.dumps({"version": 1, "findings": entries})})
+    assert len(found(splat_ls)) == 2
+    assert found(splat_ls, "--baseline old.json") == []
+
+
 def test_a_copy_of_an_accepted_block_is_new(splat_ls):
     block = """resource "terraform_data" "%s" {
       for_each         = { for team, name in { a = { id = 1, size = 2 } } : name => team }

@@ -82,6 +82,13 @@ def test_the_finding_names_what_only_some_elements_have(value, code, reason):
     assert finding.message == f"With terraform.tfvars, {reason}the results have different types"
 
 
+def test_a_source_that_is_null_in_another_iteration_is_not_the_reason():
+    sites = f'variable "sites" {{ type = list(object({{ rules = list({RULE}) }})) }}\n'
+    loop = 'output "a" { value = [for site in var.sites : site[*].rules[*].redirect[*].host] }\n'
+    (finding,) = check(f"{sites}{loop}#- terraform.tfvars\nsites = [null, {{ {SOME.strip()} }}]\n")
+    assert "only some elements have `redirect`" in finding.message
+
+
 def test_the_finding_at_a_call_has_the_reason_too():
     call = f'module "a" {{\n  source = "./child"\n  {SOME}}}\n'
     child = variable(f"list({RULE})") + f'output "a" {{ value = {HOSTS} }}\n'

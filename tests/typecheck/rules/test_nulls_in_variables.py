@@ -52,6 +52,7 @@ SAME = [
     (HEALTH, 'lookup(reverse(var.services)[0].health, "port", 80)'),
     (OWNERS, "[for service in var.services : upper(service.owner)]"),
     (PATHS, "[for service in var.services : service.paths[0]]"),
+    (PATHS, "[for service in var.services : [for path in service.paths : path][0]]"),
     ("element(var.hosts[*].name, 0)", "var.hosts[0].ip"),
     ("element(var.hosts[*].name, 0)", '"ip-${one(var.hosts[*].ip)}"'),
     ("terraform_data.in_prod[0].id", '"id-${one(terraform_data.in_prod[*].id)}"'),
