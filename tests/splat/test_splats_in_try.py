@@ -39,6 +39,14 @@ def test_a_baseline_still_hides_the_warning_after_a_new_spelling(splat_ls):
     assert splat_ls("check --baseline baseline.json").status == 0
 
 
+def test_a_fallback_whose_block_can_be_disabled(splat_ls):
+    other = (
+        'variable "on" { default = true }\nresource "terraform_data" "other" {\n  lifecycle { enabled = var.on }\n}\n'
+    )
+    splat_ls.write({"main.tofu": KEY + other + OUTPUT.replace("var.own", "terraform_data.other.id")})
+    assert "help: Use `terraform_data.key[0].id` (fails if both are off)" in splat_ls("check").out
+
+
 def test_all_environments_share_one_warning(splat_ls):
     splat_ls.write({"main.tf": KEY + OUTPUT, "dev.tfvars": 'own = ""\n', "prod.tfvars": 'own = "a"\n'})
     printed = splat_ls("check").out

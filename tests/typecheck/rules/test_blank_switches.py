@@ -79,6 +79,24 @@ def test_any_other_blank_of_a_caller_is_still_a_placeholder():
     assert codes(f"{caller}#- child/main.tf\n{child}") == []
 
 
+def test_a_block_in_another_module_is_not_the_callers_block_of_that_name():
+    net = 'variable "own" {}\nresource "terraform_data" "a" { count = 0 }\n'
+    net += output("concat(terraform_data.a[*].id, compact([var.own]))")
+    net_call = 'module "net" {\n  source = "./net"\n  own    = var.name\n}\n'
+    child = 'variable "ids" {}\n' + output("var.ids[0]")
+    files = f"{net_call}{call('ids = module.net.new')}#- net/main.tf\n{net}#- child/main.tf\n{child}"
+    assert codes(BLOCK + files) == []
+
+
+def test_a_call_that_passes_on_a_blank_and_its_unset_alternative():
+    """Whoever uses the calling module is expected to set `label` or `own_id`."""
+    child = BLOCK.replace('{ default = "" }', "{}") + 'variable "id" {}\n'
+    child += output(f"var.id != null ? var.id : {IN_STRING}")
+    caller = 'variable "label" { default = "" }\nvariable "own_id" { default = null }\n'
+    caller += call("name = var.label", "id = var.own_id")
+    assert codes(f"{caller}#- child/main.tf\n{child}") == []
+
+
 def test_a_null_that_fails_in_a_called_module(splat_ls):
     child = 'variable "id" { type = string }\n' + output('"id-${var.id}"')
     main = BLOCK + call("id = terraform_data.a[*].id")

@@ -224,6 +224,12 @@ locals {
 #> manual: Use `terraform_data.b[0].id` (fails if both are off)
 }
 
+### Both blocks have the same switch, in different spellings
+resource "terraform_data" "a" { count = var.on == true ? 1 : 0 }
+locals { a = try(one(terraform_data.maybe[*].id), terraform_data.a[0].id) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
+
 ### The fallback's block is on whenever it's needed
 resource "terraform_data" "new" { count = length(var.names) == 0 ? 1 : 0 }
 resource "terraform_data" "old" { count = length(var.names) > 0 ? 2 : 0 }

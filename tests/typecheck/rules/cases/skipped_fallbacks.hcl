@@ -58,3 +58,10 @@ locals { a = var.any ? try(terraform_data.maybe.id, null) : "none" }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
 #> manual: Use `one(terraform_data.maybe[*].id)`
+
+### An expanded argument is no fallback
+locals { a = try(terraform_data.maybe.id, [null]...) }
+#>               ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.maybe[0].id`
+#> manual: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `terraform_data.maybe[*].id`
