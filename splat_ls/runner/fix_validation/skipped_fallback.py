@@ -6,15 +6,12 @@ Otherwise, the next candidate would move up, and `--unsafe` might apply that can
 
 from __future__ import annotations
 
-from itertools import pairwise
-
 from splat_ls.hcl.evaluate.evaluate import evaluate
-from splat_ls.hcl.syntax.nodes import Call, Expression
+from splat_ls.hcl.syntax.nodes import Expression
 from splat_ls.hcl.value.scope import Scope
 from splat_ls.lint.fixes.fix import Caveat, Fix
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.runner.fix_validation.trial import Trial
-from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.optional_blocks import may_be_off, while_off
 from splat_ls.terraform.semantic.references import blocks_in
 
@@ -25,8 +22,8 @@ def warn_about_fallback(fix: Fix, trial: Trial) -> Fix:
     For example, if `x` is off, `try(one(x[*].id), "none")` is null instead of `"none"`.
     """
     before = trial.before
-    old = _argument_and_fallback(before)
-    new = _argument_and_fallback(trial.after)
+    old = before.argument_and_fallback
+    new = trial.after.argument_and_fallback
     if old is None or new is None:
         return fix
     old_argument, fallback = old
@@ -53,13 +50,3 @@ def _loses_fallback(old_argument: Expression, new_argument: Expression, fallback
     lost = evaluate(fallback, scope)
     are_both_empty = lost.length == result.length == 0
     return not lost.is_null and not are_both_empty
-
-
-def _argument_and_fallback(context: NodeContext) -> tuple[Expression, Expression] | None:
-    """Returns the argument of the innermost `try` that contains a node, and the next argument."""
-    match context.enclosing_try:
-        case Call(name="try", arguments=arguments, expand=False):
-            for argument, fallback in pairwise(arguments):
-                if argument.start <= context.node.start < argument.end:
-                    return argument, fallback
-    return None

@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import pairwise
 
 from splat_ls.hcl.syntax.nodes import AttributeStep, Call, Expression
 from splat_ls.hcl.syntax.used_names import UsedNames
@@ -88,8 +87,11 @@ def _violation(splat: Splat) -> Violation | None:
         case Call(name="one", arguments=(_,), expand=False):
             argument = argument.outer.parent
     is_in_one = argument is not splat.context
-    fallback = _fallback(argument)
-    if fallback is None or _may_fail(splat) or _is_guarded(argument):
+    in_try = argument.argument_and_fallback
+    if in_try is None:
+        return None
+    whole_argument, fallback = in_try
+    if whole_argument is not argument.outer.node or _may_fail(splat) or _is_guarded(argument):
         return None
     block = whole_block(splat.context, splat.site.source)
     if block is None or not _has_off_branch(argument.module, block):
@@ -150,16 +152,6 @@ def _fails_if_both_are_off(argument: NodeContext, block: Declaration) -> bool:
         if while_off(call, other).value(last_fallback).error:
             return True
     return False
-
-
-def _fallback(argument: NodeContext) -> Expression | None:
-    """Returns the next argument of `try`. None if `argument` is the last one, or isn't an argument of `try`."""
-    match argument.consumer:
-        case Call(name="try", arguments=arguments, expand=False):
-            for current, following in pairwise(arguments):
-                if current is argument.outer.node:
-                    return following
-    return None
 
 
 def _may_fail(splat: Splat) -> bool:
