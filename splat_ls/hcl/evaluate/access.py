@@ -209,7 +209,10 @@ def _splat_by_type(
     else:
         member = _of_any(source.each, steps, apply, state)
 
-    # The engine checks attribute steps against the element type even if the list is empty. It doesn't check indexes.
+    # The engine checks the steps against the element type even if the list is empty.
+    # This function only does that for the leading attribute steps, so a wrong index only gets a warning.
+    # A certain failure would move a call's finding away from its ignore comment.
+    # It would also let `--unsafe` rewrite `var.hosts[*].name[0]` as `var.hosts[0].name`, which fails for `hosts = []`.
     element_type = _sure_element_type(source.type)
     attributes = list(takewhile(lambda step: isinstance(step, AttributeStep), steps))
     if element_type and member is None:

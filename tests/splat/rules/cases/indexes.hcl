@@ -74,7 +74,7 @@ locals { a = [var.hosts, toset(var.hosts)][var.size][*].name[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-index: `[0]` applies to each `name`, not to the list
 #> unsafe: Use `([var.hosts, toset(var.hosts)][var.size][*].name)[0]`
 
-### But `--unsafe` doesn't break a plan that works with it
+### `--unsafe` doesn't index a list that's empty by default
 variable "v" {
   type    = list(object({ id = string }))
   default = []
