@@ -1,0 +1,95 @@
+"""The manual has a row for each warning that the title of a fix or conversion can have."""
+
+import ast
+import re
+from importlib import import_module
+from pathlib import Path
+from typing import get_args
+
+from splat_ls.lint.fixes.fix import FixWarning
+from splat_ls.splat.convert.conversion import Assumption, Conversion
+
+ROOT = Path(__file__).parents[1]
+DESCRIPTIONS = {
+    "a list of one",
+    "all elements",
+    "all instances",
+    "as JSON",
+    "both as lists",
+    "counts the keys",
+    "for each element",
+    "from the inner loop",
+    "keeps the order",
+    "moves a later index",
+    "moves the first index",
+    "moves the index",
+    "one string for all",
+    "one string for each",
+    "only this instance",
+    "searches the values",
+    "stays a tuple",
+    "the matching instance",
+    "the whole element",
+}
+"""The remarks that only say what a fix writes. Any other remark is a warning, and needs a row."""
+
+
+def documented():
+    _, table = (ROOT / "docs" / "splats.md").read_text("utf-8").split("| Warning | What to check |\n|---|---|\n")
+    return {warning for cell in re.findall(r"(?m)^\| (.+?) \|", table) for warning in cell.split(", ")}
+
+
+def texts_in(node, constants):
+    """Yields each string that an expression can evaluate to. `constants` has the global names of its file."""
+    match node:
+        case ast.Constant(value=str(text)) if text:
+            yield text
+        case ast.Name(id=name) if isinstance(constants.get(name), str):
+            yield constants[name]
+        case ast.IfExp(body=first, orelse=second) | ast.BoolOp(values=[first, second]):
+            yield from texts_in(first, constants)
+            yield from texts_in(second, constants)
+
+
+def remarks():
+    """Yields the remarks in the source code, and the conditions of conversions."""
+    for path in (ROOT / "splat_ls").glob("*/**/*.py"):
+        source = path.read_text("utf-8")
+        if not re.search(r"\b(remark|guess|Assumption)\b", source):
+            continue
+        constants = vars(import_module(".".join(path.relative_to(ROOT).with_suffix("").parts)))
+        for node in ast.walk(ast.parse(source)):
+            match node:
+                case ast.Call(func=ast.Name(id="guess"), args=[_, remark]):
+                    yield from texts_in(remark, constants)
+                case (
+                    ast.keyword(arg="remark", value=remark) | ast.Assign(targets=[ast.Name(id="remark")], value=remark)
+                ):
+                    yield from texts_in(remark, constants)
+                case ast.FunctionDef(returns=ast.Name(id="Remark"), body=[*_, ast.Return(value=remark)]):
+                    yield from texts_in(remark, constants)
+                case ast.Call(func=ast.Name(id="Assumption"), args=[ast.Constant(value=subject), state, *_]):
+                    yield from (f"if {subject} is {text}" for text in texts_in(state, constants))
+                case (
+                    ast.Call(func=ast.Name(id="Assumption"), args=[_, state, *_])
+                    | ast.Assign(targets=[ast.Name(id="state")], value=state)
+                ):
+                    yield from (Conversion("", (Assumption("x", text),)).label for text in texts_in(state, constants))
+
+
+def effects_of_conversions():
+    effects = [
+        {"observer": "`concat`"},
+        {"output_kind": "a list"},
+        {"output_kind": "a tuple"},
+        {"adds_sensitivity": True},
+        {"may_add_sensitivity": True},
+    ]
+    return {Conversion("", **effect).title_remark for effect in effects}
+
+
+def test_the_table_has_each_warning_and_no_other():
+    warnings = {warning.value for kind in get_args(FixWarning) for warning in kind}
+    labels = {*warnings, *remarks(), *effects_of_conversions()}
+    assert documented() == labels - DESCRIPTIONS
+    assert labels >= DESCRIPTIONS
