@@ -182,7 +182,7 @@ locals { a = { for port in [80, 443] : "port" => port } }
 #>                                     ^^^^^^ error type-mismatch: Several elements have the same key
 
 locals { a = tolist([{ disk = { size = 1 } }, { disk = false ? { size = 0 } : null }])[*].disk[*].size }
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The results have different types
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: Only some elements have `disk`, so the results have different types
 
 locals { a = { cidr = "10.0.0.0/8" }[" cidr"] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error unknown-attribute: `{ cidr = "10.0.0.0/8" }` has no `" cidr"`
