@@ -15,13 +15,9 @@ SWITCHES = {
     "list": ('variable "@" {\n  type    = list(string)\n  default = %s\n}\n', ["x"], None),
 }
 """For each kind of variable: its declarations, a default that works, and a default that fails."""
-FAILING_USES = [
-    ("flag", "terraform_data.@[0].id"),
-    ("text", "terraform_data.@[0].id"),
-    ("text", '"id-${one(terraform_data.@[*].id)}"'),
-    ("list", "length(var.@)"),
-]
 INDEX = "terraform_data.@[0].id"
+IN_STRING = '"id-${one(terraform_data.@[*].id)}"'
+FAILING_USES = [("flag", INDEX), ("text", INDEX), ("text", IN_STRING), ("list", "length(var.@)")]
 
 
 def declarations(off, kind="flag"):
@@ -92,6 +88,19 @@ def test_a_new_failure_of_another_kind(splat_ls):
     splat_ls.write({"main.tf": line, "variables.tf": declarations("a")})
     splat_ls(UPDATE)
     splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
+@pytest.mark.parametrize("path", ["main.tf", "other.tf"])
+@pytest.mark.parametrize("shared", ["[@1, @2]", "[@2, @1]"])
+@pytest.mark.parametrize(("own_line", "new"), [(IN_STRING, INDEX), (INDEX, IN_STRING)])
+def test_a_new_failure_beside_a_blank_switch_with_a_line_of_its_own(splat_ls, path, shared, own_line, new):
+    uses = shared.replace("@1", IN_STRING.replace("@", "a")).replace("@2", new.replace("@", "b"))
+    files = {"main.tf": f'output "shared" {{ value = {uses} }}\n', "other.tf": ""}
+    files[path] += outputs("a", own_line)
+    splat_ls.write({**files, "variables.tf": declarations("a", "text")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab", "text")})
     assert shown(splat_ls) == [("main.tf:1", "var.b")]
 
 
