@@ -15,6 +15,9 @@ DECLARATIONS = """variable "services" {
     backup = optional(object({ vault = string }))
     owner  = optional(string)
     paths  = optional(list(string), [])
+    port   = optional(number)
+    ips    = optional(list(string))
+    zones  = optional(set(string))
   }))
 }
 variable "hosts" { type = list(object({ name = string, ip = string })) }
@@ -31,7 +34,10 @@ locals {
 }
 """
 VALUES = """services = [
-  { name = "web", health = { path = "/", port = 80 }, backup = { vault = "v" }, owner = "ann", paths = ["/a"] },
+  {
+    name = "web", health = { path = "/", port = 80 }, backup = { vault = "v" }, owner = "ann", paths = ["/a"]
+    port = 80, ips = ["10.0.0.1"], zones = ["west"]
+  },
   { name = "worker" },
 ]
 hosts = []
@@ -40,8 +46,13 @@ FILES = {"variables.tf": DECLARATIONS, "terraform.tfvars": VALUES}
 HEALTH = "var.services[*].health.path"
 PATHS = "var.services[*].paths[0]"
 OWNERS = 'join(",", var.services[*].owner)'
+PORTS = 'join(",", var.services[*].port)'
+IPS = "var.services[*].ips[0]"
+ZONES = "[for service in var.services : length(service.zones)]"
 DIFFERENT = [
     *combinations([HEALTH, PATHS, OWNERS, "var.services[*].backup.vault"], 2),
+    (OWNERS, PORTS),
+    (IPS, ZONES),
     ("local.with_id[*].health.path", "local.with_id[*].paths[0]"),
 ]
 SAME = [
@@ -51,6 +62,12 @@ SAME = [
     (HEALTH, "values(local.by_name)[*].health.port"),
     (HEALTH, 'lookup(reverse(var.services)[0].health, "port", 80)'),
     (OWNERS, "[for service in var.services : upper(service.owner)]"),
+    (OWNERS, 'join(",", toset(var.services[*].owner))'),
+    (PORTS, "[for service in var.services : service.port + 1]"),
+    (PORTS, "[for service in var.services : upper(tostring(service.port))]"),
+    (IPS, "[for service in var.services : [for ip in toset(service.ips) : ip]]"),
+    (IPS, "tolist(var.services)[1].ips[0]"),
+    (ZONES, "[for service in var.services : tolist(service.zones)[0]]"),
     (PATHS, "[for service in var.services : service.paths[0]]"),
     (PATHS, "[for service in var.services : [for path in service.paths : path][0]]"),
     ("element(var.hosts[*].name, 0)", "var.hosts[0].ip"),
@@ -86,6 +103,7 @@ def test_only_another_cause_gets_a_second_finding(splat_ls, first, second):
     [
         (HEALTH, "for_each = local.by_name\n  input = each.value.health.port"),
         (OWNERS, "for_each = toset(var.services[*].owner)"),
+        (IPS, "for_each = local.by_name\n  input = [for ip in toset(each.value.ips) : ip]"),
     ],
 )
 def test_a_block_that_fails_for_the_same_null(splat_ls, first, arguments):
