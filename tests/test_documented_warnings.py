@@ -4,7 +4,7 @@ import ast
 import re
 from importlib import import_module
 from pathlib import Path
-from typing import get_args
+from typing import get_args, get_type_hints
 
 from splat_ls.lint.fixes.fix import FixWarning
 from splat_ls.splat.convert.conversion import Assumption, Conversion
@@ -16,7 +16,6 @@ DESCRIPTIONS = {
     "all instances",
     "as JSON",
     "both as lists",
-    "counts the keys",
     "for each element",
     "from the inner loop",
     "keeps the order",
@@ -25,7 +24,6 @@ DESCRIPTIONS = {
     "moves the index",
     "one string for all",
     "one string for each",
-    "only this instance",
     "searches the values",
     "stays a tuple",
     "the matching instance",
@@ -46,6 +44,8 @@ def texts_in(node, constants):
             yield text
         case ast.Name(id=name) if isinstance(constants.get(name), str):
             yield constants[name]
+        case ast.JoinedStr():
+            yield ast.unparse(node)
         case ast.IfExp(body=first, orelse=second) | ast.BoolOp(values=[first, second]):
             yield from texts_in(first, constants)
             yield from texts_in(second, constants)
@@ -85,6 +85,9 @@ def effects_of_conversions():
         {"adds_sensitivity": True},
         {"may_add_sensitivity": True},
     ]
+    # A new field of `Conversion` may add a warning, so it has to be listed here.
+    other_fields = {"code", "assumptions", "doubt", "remark"}
+    assert other_fields.union(*effects) == set(get_type_hints(Conversion))
     return {Conversion("", **effect).title_remark for effect in effects}
 
 

@@ -40,7 +40,7 @@ class SplatInTry(LatentRule):
     If the fallback can be null, check that the code around `try` accepts null.
 
     `coalescelist` makes the whole list sensitive if one element is, so a `for_each` or an output can refuse it.
-    And as before the fix, `try` makes the whole list unknown until apply if one element is.
+    `try` still makes the whole list unknown until apply if one element is.
 
     This rule only checks blocks whose `count` is a conditional that can choose 0. It doesn't report a constant fallback
     such as `null` or `""`. It also skips code that a condition, a loop, `count` or `for_each` may keep from running.
