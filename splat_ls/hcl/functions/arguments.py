@@ -29,9 +29,7 @@ def checked_arguments(
     elif name in ("join", "sort", "sum"):
         if name == "sum":
             expect_argument(given[0], Type(Kind.LIST, NUMBER), 0, state)
-        # Check the argument as it was passed, because a null's own type groups the failures that the null causes.
-        # For example, `join` converts a null number to a null string.
-        _refuse_null_elements(arguments[-1], len(arguments) - 1)
+        _refuse_null_elements(given[-1], len(given) - 1)
     elif name == "contains" and given[1].null is not Nullness.NEVER:
         # Searching for null fails before Terraform 1.16 and OpenTofu 1.13.
         state.mark_may_fail()

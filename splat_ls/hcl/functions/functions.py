@@ -34,7 +34,7 @@ from splat_ls.hcl.value.value import (
     unknown_value,
 )
 
-CONVERSIONS: Final = {
+_CONVERSIONS: Final = {
     "tobool": BOOL,
     "tolist": Type(Kind.LIST, UNTYPED),
     "tomap": Type(Kind.MAP, UNTYPED),
@@ -101,7 +101,7 @@ _FUNCTIONS: Final[Mapping[str, Callable[..., Value | None]]] = {
     "jsonencode": encode,
     "regex": _regex,
 }
-"""The implemented functions, by name, except for `try`, `can` and the `CONVERSIONS`."""
+"""The implemented functions, by name, except for `try`, `can` and the `_CONVERSIONS`."""
 
 _KEEPS_LENGTH: Final = frozenset({"formatlist", "sort"})
 _AT_APPLY: Final = frozenset({"bcrypt", "timestamp", "uuid"})
@@ -126,10 +126,10 @@ def call_function(name: str, arguments: Sequence[Value], state: EvalState) -> Va
         state.mark_may_fail()
         return unknown_value()
     given = checked_arguments(name, arguments, parameters, state)
-    if name in CONVERSIONS:
-        converted = convert(given[0], CONVERSIONS[name], state)
+    if name in _CONVERSIONS:
+        converted = convert(given[0], _CONVERSIONS[name], state)
         if converted is None:
-            raise wrong_operand(INVALID_ARGUMENT, given[0], CONVERSIONS[name], 0)
+            raise wrong_operand(INVALID_ARGUMENT, given[0], _CONVERSIONS[name], 0)
         return converted
     result = _FUNCTIONS[name](*given) if name in _FUNCTIONS else None
     if not found.is_total and not (result and result.is_wholly_known and all(value.is_wholly_known for value in given)):

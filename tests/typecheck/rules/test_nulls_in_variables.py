@@ -21,6 +21,7 @@ DECLARATIONS = """variable "services" {
   }))
 }
 variable "hosts" { type = list(object({ name = string, ip = string })) }
+variable "site" { type = object({ host = string }) }
 variable "stage" { default = "dev" }
 variable "unset" {
   type    = list(object({ owner = optional(string), port = optional(number) }))
@@ -29,6 +30,9 @@ variable "unset" {
 resource "terraform_data" "always" {}
 resource "terraform_data" "in_prod" { count = var.stage == "prod" ? 1 : 0 }
 locals {
+  ip_sets = [for service in var.services : toset(service.ips)]
+  public  = [for service in var.services : service if service.name == "proxy"]
+  zones   = var.stage == "prod" ? ["west"] : []
   by_name = { for service in var.services : service.name => service }
   with_id = [for service in var.services : merge(service, { id = terraform_data.always.id })]
 }
@@ -41,6 +45,7 @@ VALUES = """services = [
   { name = "worker" },
 ]
 hosts = []
+site  = null
 """
 FILES = {"variables.tf": DECLARATIONS, "terraform.tfvars": VALUES}
 HEALTH = "var.services[*].health.path"
@@ -66,13 +71,17 @@ SAME = [
     (PORTS, "[for service in var.services : service.port + 1]"),
     (PORTS, "[for service in var.services : upper(tostring(service.port))]"),
     (IPS, "[for service in var.services : [for ip in toset(service.ips) : ip]]"),
-    (IPS, "tolist(var.services)[1].ips[0]"),
+    (PORTS, 'join(",", [for service in var.services : tostring(service.port)])'),
+    (IPS, "[for ips in local.ip_sets : length(ips)]"),
     (ZONES, "[for service in var.services : tolist(service.zones)[0]]"),
     (PATHS, "[for service in var.services : service.paths[0]]"),
     (PATHS, "[for service in var.services : [for path in service.paths : path][0]]"),
     ("element(var.hosts[*].name, 0)", "var.hosts[0].ip"),
     ("element(var.hosts[*].name, 0)", '"ip-${one(var.hosts[*].ip)}"'),
     ("terraform_data.in_prod[0].id", '"id-${one(terraform_data.in_prod[*].id)}"'),
+    ("var.site.host", "element(var.site[*].host, 0)"),
+    ("local.zones[0]", '"zone-${one(local.zones)}"'),
+    ("local.public[0].name", '"name-${one(local.public[*].name)}"'),
     ('join(",", var.unset[*].owner)', "max(var.unset[*].port...)"),
 ]
 CHECK = "check --baseline old.json"
@@ -112,6 +121,13 @@ def test_a_block_that_fails_for_the_same_null(splat_ls, first, arguments):
     assert len(lines(splat_ls("check"))) == 1
     splat_ls.write({"main.tf": output("a", first) + block})
     assert lines(splat_ls("check")) == ["1"]
+
+
+def test_a_null_that_every_instance_has(splat_ls):
+    block = 'resource "terraform_data" "b" {\n  for_each = local.by_name\n  input = each.value.health.port\n}\n'
+    splat_ls.write({**FILES, "terraform.tfvars": 'services = [{ name = "a" }, { name = "b" }]\nhosts = []\n'})
+    splat_ls.write({"main.tf": block + output("a", HEALTH)})
+    assert lines(splat_ls("check")) == ["3"]
 
 
 def test_a_null_and_an_empty_list_in_a_default_without_a_type(splat_ls):
