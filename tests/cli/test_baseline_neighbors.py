@@ -104,6 +104,24 @@ def test_a_new_failure_beside_a_blank_switch_with_a_line_of_its_own(splat_ls, pa
     assert shown(splat_ls) == [("main.tf:1", "var.b")]
 
 
+def test_an_error_in_a_copied_line_does_not_take_the_entry_of_a_blank_switch(splat_ls):
+    line = 'output "%s" {\n  value = ["id-${one(terraform_data.a[*].id)}", join(",", local.nested)]\n}\n'
+    others = outputs("a") + "locals { nested = [[1], [2]] }\n"
+    splat_ls.write({"main.tf": others + line % "old", "variables.tf": declarations("a", "text")})
+    splat_ls(UPDATE)
+    splat_ls.write({"main.tf": others + line % "old" + line % "copy"})
+    assert re.findall(r"main\.tf:(\d+):\d+: error", splat_ls("check --baseline old.json").out) == ["7"]
+
+
+def test_two_blocks_of_one_switch_use_both_of_their_entries(splat_ls):
+    line = 'output "x" { value = [terraform_data.a[0].id, terraform_data.second[0].id, terraform_data.b[0].id] }'
+    second_block = 'resource "terraform_data" "second" { count = var.a ? 1 : 0 }\n'
+    entry = {"path": "main.tf", "code": "fails-by-default", "text": line, "count": 2}
+    splat_ls.write({"main.tf": line, "old.json": json.dumps({"version": 1, "findings": [entry]})})
+    splat_ls.write({"variables.tf": declarations("ab") + second_block})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
 def test_a_new_switch_beside_an_accepted_one(splat_ls):
     splat_ls.write({".splat-ls.toml": '[rules]\nfails-when-off = "warning"\n', "main.tf": outputs("a ab")})
     splat_ls.write({"variables.tf": declarations("").replace("var.b ? 1 : 0", "1")})

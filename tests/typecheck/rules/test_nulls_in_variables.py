@@ -164,6 +164,26 @@ def test_a_baseline_from_when_the_variable_was_the_cause(splat_ls, uses):
     assert splat_ls(CHECK).status == 0
 
 
+def test_the_nulls_of_a_variable_leave_an_entry_for_their_neighbor(splat_ls):
+    """A baseline from when the variable was the cause has two entries for these three findings."""
+    line = output("a", f"[{HEALTH}, {OWNERS}, terraform_data.in_prod[0].id]")
+    entry = {"path": "main.tf", "code": "fails-by-default", "text": line.strip(), "count": 2}
+    splat_ls.write({**FILES, "main.tf": line, "old.json": json.dumps({"version": 1, "findings": [entry]})})
+    assert lines(splat_ls("check")) == ["1", "1", "1"]
+    assert splat_ls(CHECK).status == 0
+
+
+def test_the_nulls_of_a_variable_store_no_entry_for_their_neighbor(splat_ls):
+    line = output("a", f"[{HEALTH}, {OWNERS}, terraform_data.in_prod[0].id]")
+    splat_ls.write({**FILES, "main.tf": line, "terraform.tfvars": VALUES + 'stage = "prod"\n'})
+    splat_ls(CHECK)
+    assert splat_ls(CHECK).status == 0
+    splat_ls.write(FILES)
+    ran = splat_ls(CHECK)
+    assert lines(ran) == ["1"]
+    assert "var.stage" in ran.out
+
+
 @pytest.mark.engine
 def test_each_use_fails_in_the_engine(tmp_path):
     uses = list(dict.fromkeys(use for pair in DIFFERENT + SAME for use in pair))
