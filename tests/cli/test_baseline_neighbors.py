@@ -122,6 +122,16 @@ def test_two_blocks_of_one_switch_use_both_of_their_entries(splat_ls):
     assert shown(splat_ls) == [("main.tf:1", "var.b")]
 
 
+def test_an_accepted_null_keeps_the_entries_of_its_later_uses_from_a_switch(splat_ls):
+    lines = f'output "x" {{ value = [length(var.list), {INDEX}] }}\n'.replace("@", "b")
+    lines += f'output "y" {{ value = [{INDEX}, length(var.list)] }}\n'.replace("@", "b")
+    null_list = SWITCHES["list"][0].replace("@", "list") % "null"
+    splat_ls.write({"main.tf": lines + null_list, "variables.tf": declarations("")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("b")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
 def test_a_new_switch_beside_an_accepted_one(splat_ls):
     splat_ls.write({".splat-ls.toml": '[rules]\nfails-when-off = "warning"\n', "main.tf": outputs("a ab")})
     splat_ls.write({"variables.tf": declarations("").replace("var.b ? 1 : 0", "1")})

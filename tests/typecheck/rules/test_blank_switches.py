@@ -165,6 +165,13 @@ def test_a_use_does_not_take_the_entry_of_its_neighbor(splat_ls, path):
     assert splat_ls("check --baseline old.json").status == 0
 
 
+def test_an_entry_for_an_old_use_does_not_make_the_baseline_look_new(splat_ls):
+    both_uses = f'output "both" {{ value = [{IN_STRING}, terraform_data.a[0].id] }}\n'
+    old = baseline(("main.tf", both_uses), ("main.tf", SHARED_LINE))
+    splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + both_uses + SHARED_LINE, "old.json": old})
+    assert splat_ls("check --baseline old.json").status == 0
+
+
 def test_a_use_without_an_entry_is_shown_instead_of_its_neighbor(splat_ls):
     splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))})
     finding, _ = splat_ls("check --baseline old.json --format concise").out.split("\n", 1)
