@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from itertools import filterfalse, product
+from itertools import product
 
 from splat_ls.base.record import Record, replace
 from splat_ls.cli.report import Report
@@ -69,29 +69,38 @@ def match_entries(
     `surely_accepted_uses` returns the uses of a finding's cause, in any file, that have an entry of their own.
     """
     pool = _EntryPool(entries, folder)
-    # If findings compete for an entry, start with those whose variable also has an entry on another line.
-    # Otherwise, a new failure could take the entry, while that other line still hides the accepted finding.
+    accepted: set[int] = set()
+    # Go in source order, so that a line's only entry always goes to the same finding, however `reports` is sorted.
+    in_order = sorted(reports, key=lambda report: _main_use(report).finding.span)
+
+    # First, serve each variable that another line shows to be accepted.
+    # Otherwise, a new failure could take the shared entry, while the other line still hides the accepted finding.
     # For example, if `a[0].id` has an entry of its own, the entry of `[b[0].id, a[0].id]` is for `a` too.
-    first = list(filter(surely_accepted_uses, _competing_for_entries(entries, reports, folder)))
-    for report in first:
-        for use in _surely_stored(stored_entries(report, folder).values(), surely_accepted_uses(report)):
-            pool.take(use, [use.finding.code])
-    # Continue with exact matches: a finding's current code, at the use where it's reported.
+    for report in filter(surely_accepted_uses, _competing_for_entries(entries, in_order, folder)):
+        accepted.add(id(report))
+        # A use that may lack an entry has to wait, unless the baseline is new enough to store such uses.
+        # For example, an entry for `"id-${one(a[*].id)}"` shows that the baseline stores every use of `a`.
+        stores_every_use = any(map(_may_lack_entry, surely_accepted_uses(report)))
+        for use in stored_entries(report, folder).values():
+            if stores_every_use or not _may_lack_entry(use):
+                pool.take(use, [use.finding.code])
+
+    # Second, take exact matches: a finding's current code, at its main use.
     # Former codes and other uses come later, so that they can't consume an entry that fits another finding exactly.
-    exact = [report for report in filterfalse(_may_lack_entry, reports) if pool.take(report, [report.finding.code])]
-    # Try every use, because the reported use may be new or edited.
-    # An accepted finding consumes the entries of its other uses too. Left over, they would accept a copy of the code.
-    uses = [(report, use) for report in (*first, *exact, *reports) for use in stored_entries(report, folder).values()]
-    uses.sort(key=lambda pair: _may_lack_entry(pair[1]))
-    # Match current codes before former codes. Otherwise, a new error could take the entry of a use that's waiting.
-    # A supplementary finding still waits, because the entry may be for a neighbor whose code has changed.
-    for use in [use for _, use in uses if not use.finding.is_supplementary]:
-        pool.take(use, [use.finding.code])
-    accepted = set()
+    for report in in_order:
+        use = _main_use(report)
+        if not _may_lack_entry(use) and pool.take(use, [use.finding.code]):
+            accepted.add(id(report))
+
+    # Last, try every use and every code, because a finding's main use may be new or edited.
+    # The accepted findings go first, because their spare entries would accept a new failure or a copy of the code.
+    uses = [(report, use) for report in in_order for use in stored_entries(report, folder).values()]
+    uses.sort(key=lambda pair: (id(pair[0]) not in accepted, _may_lack_entry(pair[1])))
     for report, use in uses:
         code = use.finding.code
         if pool.take(use, (code, *use.finding.former_codes, *CODES_BEFORE_FIX.get(code, ()))):
             accepted.add(id(report))
+
     new = [report for report in reports if id(report) not in accepted]
     return pool.matched, _not_accepted_at_type(new, pool)
 
@@ -162,12 +171,9 @@ def _may_lack_entry(use: Report) -> bool:
     return use.finding.is_supplementary or (cause is not None and cause.is_blank_switch)
 
 
-def _surely_stored(uses: Iterable[Report], accepted_uses: Sequence[Report]) -> Iterable[Report]:
-    """Returns the `uses` of a cause that a baseline must have stored, if it has entries for `accepted_uses`.
-
-    For example, an entry for `"id-${one(a[*].id)}"` shows that the baseline is new enough to store every such use.
-    """
-    return uses if any(map(_may_lack_entry, accepted_uses)) else filterfalse(_may_lack_entry, uses)
+def _main_use(report: Report) -> Report:
+    """Returns the first use of a finding that older baselines store too, or `report` if there's no such use."""
+    return min(report.uses, key=_may_lack_entry)
 
 
 def _competing_for_entries(entries: Counter[Entry], reports: Sequence[Report], folder: str) -> list[Report]:

@@ -132,6 +132,23 @@ def test_an_accepted_null_keeps_the_entries_of_its_later_uses_from_a_switch(spla
     assert shown(splat_ls) == [("main.tf:1", "var.b")]
 
 
+def test_a_blank_switch_keeps_the_entries_of_its_later_uses_from_a_null(splat_ls):
+    lines = f'output "x" {{ value = [{INDEX}, length(var.list)] }}\n'.replace("@", "b")
+    lines += f'output "y" {{ value = [{IN_STRING}, length(var.list)] }}\n'.replace("@", "b")
+    list_variable = SWITCHES["list"][0].replace("@", "list")
+    splat_ls.write({"main.tf": lines, "variables.tf": declarations("b", "text"), "list.tf": list_variable % '["x"]'})
+    splat_ls(UPDATE)
+    splat_ls.write({"list.tf": list_variable % "null"})
+    assert shown(splat_ls) == [("main.tf:1", "var.list")]
+
+
+def test_a_new_failure_whose_first_use_is_a_blank_switch(splat_ls):
+    splat_ls.write({"main.tf": outputs("b", IN_STRING) + outputs("ab ba"), "variables.tf": declarations("a", "text")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab", "text")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
 def test_a_new_switch_beside_an_accepted_one(splat_ls):
     splat_ls.write({".splat-ls.toml": '[rules]\nfails-when-off = "warning"\n', "main.tf": outputs("a ab")})
     splat_ls.write({"variables.tf": declarations("").replace("var.b ? 1 : 0", "1")})
