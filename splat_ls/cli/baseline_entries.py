@@ -73,26 +73,28 @@ def match_entries(
     # Go in source order, so that a line's only entry always goes to the same finding, however `reports` is sorted.
     in_order = sorted(reports, key=lambda report: _main_use(report).finding.span)
 
-    # First, serve each variable that another line shows to be accepted.
+    competing = _competing_for_entries(entries, in_order, folder)
+    accepted_uses = {id(report): surely_accepted_uses(report) for report in competing}
+    of_switches = _entries_of_switches(competing, folder)
+    # A variable that another line shows to be accepted goes before all other findings.
     # Otherwise, a new failure could take the shared entry, while the other line still hides the accepted finding.
     # For example, if `a[0].id` has an entry of its own, the entry of `[b[0].id, a[0].id]` is for `a` too.
-    for report in filter(surely_accepted_uses, _competing_for_entries(entries, in_order, folder)):
-        accepted.add(id(report))
-        # A use that may lack an entry has to wait, unless the baseline is new enough to store such uses.
-        # For example, an entry for `"id-${one(a[*].id)}"` shows that the baseline stores every use of `a`.
-        stores_every_use = any(map(_may_lack_entry, surely_accepted_uses(report)))
-        for use in stored_entries(report, folder).values():
-            if stores_every_use or not _may_lack_entry(use):
-                pool.take(use, [use.finding.code])
+    in_order.sort(key=lambda report: not accepted_uses.get(id(report)))
 
-    # Second, take exact matches: a finding's current code, at its main use.
+    # Start with exact matches: a finding's current code, at its main use.
     # Former codes and other uses come later, so that they can't consume an entry that fits another finding exactly.
     for report in in_order:
-        use = _main_use(report)
-        if not _may_lack_entry(use) and pool.take(use, [use.finding.code]):
-            accepted.add(id(report))
+        main_use = _main_use(report)
+        is_exact = not _may_lack_entry(main_use) and pool.take(main_use, [main_use.finding.code])
+        if not is_exact and not accepted_uses.get(id(report)):
+            continue
+        accepted.add(id(report))
+        # A competing variable takes its other entries at once. Otherwise, two variables could each win one line.
+        if id(report) in accepted_uses:
+            for use in _claimed_uses(report, accepted_uses[id(report)], of_switches, folder):
+                pool.take(use, [use.finding.code])
 
-    # Last, try every use and every code, because a finding's main use may be new or edited.
+    # Then try every use and every code, because a finding's main use may be new or edited.
     # The accepted findings go first, because their spare entries would accept a new failure or a copy of the code.
     uses = [(report, use) for report in in_order for use in stored_entries(report, folder).values()]
     uses.sort(key=lambda pair: (id(pair[0]) not in accepted, _may_lack_entry(pair[1])))
@@ -185,6 +187,28 @@ def _competing_for_entries(entries: Counter[Entry], reports: Sequence[Report], f
     too_few = (entries_for(reports, folder) - entries) & entries
     about_variables = [report for report in reports if report.finding.cause and report.finding.cause.is_variable]
     return [report for report in about_variables if stored_entries(report, folder).keys() & too_few.keys()]
+
+
+def _entries_of_switches(reports: Sequence[Report], folder: str) -> set[Entry]:
+    """Returns the entries that older baselines store for the findings about a switch among `reports`."""
+    switches = [report for report in reports if report.finding.cause and report.finding.cause.is_switch]
+    stored = (pair for report in switches for pair in stored_entries(report, folder).items())
+    return {entry for entry, use in stored if not _may_lack_entry(use)}
+
+
+def _claimed_uses(
+    report: Report, accepted_uses: Sequence[Report], of_switches: set[Entry], folder: str
+) -> list[Report]:
+    """Returns the uses of an accepted variable that take their entries before the other findings on their lines.
+
+    A use that may lack an entry waits for another switch's finding, because version 0.15.1 let one entry accept both.
+    For example, a baseline from version 0.15.0 only has the entry of `b[0]` for `"${one(a[*].id)}-${b[0].id}"`.
+
+    No use waits if one of `accepted_uses` is like that `one(a[*].id)`, because such a baseline stores every use.
+    """
+    may_be_old = not any(map(_may_lack_entry, accepted_uses))
+    stored = stored_entries(report, folder).items()
+    return [use for entry, use in stored if not (may_be_old and _may_lack_entry(use) and entry in of_switches)]
 
 
 def _not_accepted_at_type(reports: Sequence[Report], pool: _EntryPool) -> list[Report]:

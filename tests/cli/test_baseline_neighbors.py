@@ -132,14 +132,31 @@ def test_an_accepted_null_keeps_the_entries_of_its_later_uses_from_a_switch(spla
     assert shown(splat_ls) == [("main.tf:1", "var.b")]
 
 
-def test_a_blank_switch_keeps_the_entries_of_its_later_uses_from_a_null(splat_ls):
-    lines = f'output "x" {{ value = [{INDEX}, length(var.list)] }}\n'.replace("@", "b")
-    lines += f'output "y" {{ value = [{IN_STRING}, length(var.list)] }}\n'.replace("@", "b")
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ([f"[{INDEX}, length(var.list)]", f"[{IN_STRING}, length(var.list)]"], ("main.tf:1", "var.list")),
+        ([f"[{IN_STRING}, length(var.list)]", INDEX], ("main.tf:1", "var.list")),
+        ([INDEX, f"[length(var.list), {IN_STRING}]"], ("main.tf:2", "var.list")),
+        ([f"[{IN_STRING}, length(var.list)]", f"[{INDEX}, length(var.list)]"], ("main.tf:1", "var.b")),
+    ],
+)
+def test_a_new_null_beside_a_blank_switch_fails_the_check(splat_ls, values, expected):
+    lines = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
     list_variable = SWITCHES["list"][0].replace("@", "list")
-    splat_ls.write({"main.tf": lines, "variables.tf": declarations("b", "text"), "list.tf": list_variable % '["x"]'})
+    splat_ls.write({"main.tf": lines.replace("@", "b"), "variables.tf": declarations("b", "text")})
+    splat_ls.write({"list.tf": list_variable % '["x"]'})
     splat_ls(UPDATE)
     splat_ls.write({"list.tf": list_variable % "null"})
-    assert shown(splat_ls) == [("main.tf:1", "var.list")]
+    assert shown(splat_ls) == [expected]
+
+
+def test_a_new_failure_in_lines_that_only_differ_in_order(splat_ls):
+    lines = outputs("ab ba").replace("{ value", "{\n  value").replace(" }", "\n}")
+    splat_ls.write({"main.tf": lines, "variables.tf": declarations("a")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:2", "var.b")]
 
 
 def test_a_new_failure_whose_first_use_is_a_blank_switch(splat_ls):
