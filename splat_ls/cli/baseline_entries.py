@@ -89,7 +89,9 @@ def match_entries(
         if not is_exact and not accepted_uses.get(id(report)):
             continue
         accepted.add(id(report))
-        # A competing variable takes its other entries at once. Otherwise, two variables could each win one line.
+        # A competing variable is an exception, and takes the entries of its other uses at once.
+        # Otherwise, an accepted variable and a new one could each get an entry, and both would be hidden.
+        # For example, `a` and `b` could share the two entries of `[a[0].id, b[0].id]` and `[b[0].id, a[0].id]`.
         if id(report) in accepted_uses:
             for use in _claimed_uses(report, accepted_uses[id(report)], of_switches, folder):
                 pool.take(use, [use.finding.code])
@@ -162,9 +164,9 @@ def _entry_holder(use: Report) -> Hashable:
 
 
 def _may_lack_entry(use: Report) -> bool:
-    """Returns whether `use` has to take its entry last, because an older baseline only has the line's other findings.
+    """Returns whether `use` is of a kind that older baselines don't store.
 
-    Each of these lines can have two findings, but only one entry:
+    Such a use could take its neighbor's entry. Each of these lines can have two findings, but only one entry:
 
         concat(var.ids[*].id, aws_subnet.a[*].id)    the finding at `var.ids` is supplementary
         "${one(a[*].id)}-${b[0].id}"                 a default of `""` switches `a` off
@@ -204,7 +206,8 @@ def _claimed_uses(
     A use that may lack an entry waits for another switch's finding, because version 0.15.1 let one entry accept both.
     For example, a baseline from version 0.15.0 only has the entry of `b[0]` for `"${one(a[*].id)}-${b[0].id}"`.
 
-    No use waits if one of `accepted_uses` is like that `one(a[*].id)`, because such a baseline stores every use.
+    No use waits if `_may_lack_entry` holds for one of `accepted_uses`, because the baseline then stores every use.
+    For example, only a newer baseline has an entry for `"id-${one(a[*].id)}"`.
     """
     may_be_old = not any(map(_may_lack_entry, accepted_uses))
     stored = stored_entries(report, folder).items()
