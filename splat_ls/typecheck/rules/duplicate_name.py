@@ -19,8 +19,8 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    Declarations in different files are only compared if their folder has a `terraform` block, because other folders
-    often hold unrelated snippets.
+    Declarations in different files are only compared if their folder has a `terraform` or `language` block, because
+    other folders often hold unrelated snippets.
 
     `fix` changes nothing, even with `--unsafe`.
     """

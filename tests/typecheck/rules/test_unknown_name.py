@@ -93,6 +93,20 @@ def test_any_other_name_is_only_reported_in_a_whole_folder(splat_ls, value, mess
     assert found(splat_ls, WHOLE + text) == [message]
 
 
+@pytest.mark.parametrize(
+    ("path", "text", "is_whole"),
+    [
+        ("versions.tofu", 'language {\n  edition = tofu2024\n  compatible_with { opentofu = ">= 1.12" }\n}\n', True),
+        ("versions.tf", "language {}\n", True),
+        ("versions.tofu.json", '{"language": {"compatible_with": {"opentofu": ">= 1.12"}}}', True),
+        ("bot.tf", 'resource "acme_bot" "a" {\n  language {}\n}\n', False),
+    ],
+)
+def test_a_top_level_language_block_makes_a_folder_whole(splat_ls, path, text, is_whole):
+    splat_ls.write({path: text})
+    assert found(splat_ls, reading("var.account")) == (["`var.account` isn't declared"] if is_whole else [])
+
+
 @pytest.mark.parametrize("count", [4, 5, 100])
 def test_more_undeclared_variables_hide_no_finding_and_no_advice(splat_ls, count):
     variables = [f"var.v{number}" for number in range(count)]
