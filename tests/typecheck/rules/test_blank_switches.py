@@ -172,6 +172,16 @@ def test_an_entry_for_an_old_use_does_not_make_the_baseline_look_new(splat_ls):
     assert splat_ls("check --baseline old.json").status == 0
 
 
+def test_a_use_that_also_needs_a_second_variable_does_not_take_the_entry_of_its_neighbor(splat_ls):
+    block = BLOCK.replace('var.name != ""', 'var.name != "" || var.stage == "prod"')
+    stage = 'variable "stage" { default = "dev" }\n'
+    splat_ls.write(
+        {"main.tf": block + stage + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))}
+    )
+    (finding,) = json.loads(splat_ls("check --baseline old.json --format json").out)
+    assert finding["message"].startswith("Fails when `var.name` is empty and `var.stage`")
+
+
 def test_a_use_without_an_entry_is_shown_instead_of_its_neighbor(splat_ls):
     splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))})
     finding, _ = splat_ls("check --baseline old.json --format concise").out.split("\n", 1)

@@ -14,6 +14,7 @@ DECLARATIONS = """variable "services" {
     health = optional(object({ path = string, port = number }))
     backup = optional(object({ vault = string }))
     owner  = optional(string)
+    team   = optional(string)
     paths  = optional(list(string), [])
     port   = optional(number)
     ips    = optional(list(string))
@@ -40,7 +41,7 @@ locals {
 VALUES = """services = [
   {
     name = "web", health = { path = "/", port = 80 }, backup = { vault = "v" }, owner = "ann", paths = ["/a"]
-    port = 80, ips = ["10.0.0.1"], zones = ["west"]
+    team = "shop", port = 80, ips = ["10.0.0.1"], zones = ["west"]
   },
   { name = "worker" },
 ]
@@ -57,6 +58,7 @@ ZONES = "[for service in var.services : length(service.zones)]"
 DIFFERENT = [
     *combinations([HEALTH, PATHS, OWNERS, "var.services[*].backup.vault"], 2),
     (OWNERS, PORTS),
+    (OWNERS, 'join(",", var.services[*].team)'),
     (IPS, ZONES),
     ("local.with_id[*].health.path", "local.with_id[*].paths[0]"),
 ]
@@ -128,6 +130,42 @@ def test_a_null_that_every_instance_has(splat_ls):
     splat_ls.write({**FILES, "terraform.tfvars": 'services = [{ name = "a" }, { name = "b" }]\nhosts = []\n'})
     splat_ls.write({"main.tf": block + output("a", HEALTH)})
     assert lines(splat_ls("check")) == ["3"]
+
+
+NULL_HOSTS = "{ db = { host = null, port = null }, cache = { host = null, port = null } }"
+SERVER = "object({ host = string, port = string })"
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "second", "is_same"),
+    [
+        (f"object({{ db = {SERVER}, cache = {SERVER} }})", NULL_HOSTS, "cache.host", False),
+        (f"map({SERVER})", NULL_HOSTS, "cache.host", True),
+        (f"map({SERVER})", NULL_HOSTS, "db.port", False),
+        ("any", NULL_HOSTS, "cache.host", True),
+        ("any", NULL_HOSTS, "db.port", False),
+        ("any", "{ db = { host = null }, cache = { host = null }, retired = null }", "cache.host", True),
+        ("any", '{ db = { host = null }, cache = { host = null }, name = "a" }', "cache.host", False),
+    ],
+)
+def test_a_path_has_attributes_but_no_keys(splat_ls, type_, value, second, is_same):
+    uses = output("a", "upper(var.app.db.host)") + output("b", f"upper(var.app.{second})")
+    splat_ls.write({"main.tf": uses + f'variable "app" {{ type = {type_} }}\n', "dev.tfvars": f"app = {value}\n"})
+    assert lines(splat_ls("check")) == (["1"] if is_same else ["1", "2"])
+
+
+def test_a_path_has_no_keys_of_an_untyped_map_of_lists(splat_ls):
+    uses = output("a", "upper(var.teams.web[0].mail)") + output("b", "upper(var.teams.ops[1].mail)")
+    values = 'teams = { web = [{ mail = null }], ops = [{ mail = "a" }, { mail = null }] }\n'
+    splat_ls.write({"main.tf": uses + 'variable "teams" {}\n', "dev.tfvars": values})
+    assert lines(splat_ls("check")) == ["1"]
+
+
+def test_the_nulls_behind_a_variable_that_is_off_are_one_cause(splat_ls):
+    """Each use needs both variables to fail, and switching `managed` on repairs both uses."""
+    uses = "".join(output(name, f'var.managed ? "" : upper(var.services[1].{name})') for name in ("owner", "team"))
+    splat_ls.write({**FILES, "main.tf": uses + 'variable "managed" {}\n', "dev.tfvars": "managed = false\n"})
+    assert lines(splat_ls("check")) == ["1"]
 
 
 def test_a_null_and_an_empty_list_in_a_default_without_a_type(splat_ls):
