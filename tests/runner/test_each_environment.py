@@ -158,7 +158,7 @@ def test_files_that_fail_at_another_use_are_named_too(splat_ls):
     splat_ls.write({"main.tf": module, "dev.tfvars": f"{OFF}stage = 1", "qa.tfvars": f"{OFF}stage = 2"})
     (message,) = messages(splat_ls)
     assert message.startswith("With dev.tfvars,")
-    assert message.endswith("(it also fails with qa.tfvars)")
+    assert message.endswith("(another use fails with qa.tfvars)")
 
 
 @pytest.mark.parametrize(

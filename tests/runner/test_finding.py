@@ -59,7 +59,7 @@ def findings(value, off=()):
 )
 def test_note(value, note):
     (finding,) = findings(value)
-    assert next((words for words, _ in finding.notes), None) == note
+    assert next((words for words, _ in finding.notes("main.tf")), None) == note
 
 
 def test_note_points_to_the_splat_in_a_called_module():
@@ -69,7 +69,7 @@ def test_note_points_to_the_splat_in_a_called_module():
         "m/main.tf": child,
     }
     ((_, finding),) = findings_of(files)
-    ((words, origin),) = finding.notes
+    ((words, origin),) = finding.notes("main.tf")
     path, span = locate(module_of(files), origin)
     assert (words, files[path][span.start : span.end]) == ("The value comes from the splat", "var.a[*].id")
 
