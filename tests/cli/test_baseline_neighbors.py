@@ -6,9 +6,9 @@ import re
 
 import pytest
 
+from tests.support.baselines import UPDATE, make_old
 from tests.support.engine import SEED
 
-UPDATE = "check --baseline old.json --update-baseline"
 SWITCHES = {
     "flag": ('variable "@" { default = %s }\nresource "terraform_data" "@" { count = var.@ ? 1 : 0 }\n', True, False),
     "text": ('variable "@" { default = %s }\nresource "terraform_data" "@" { count = var.@ == "" ? 0 : 1 }\n', "x", ""),
@@ -68,12 +68,30 @@ def test_a_new_failure_beside_an_accepted_one(splat_ls, kind, use, lines, other_
     assert shown(splat_ls) == []
 
 
-def test_a_new_failure_that_comes_first_takes_the_only_entry(splat_ls):
-    """Nothing says which finding the entry is for. The check still fails at the right line."""
+def test_a_new_failure_that_comes_first_only_takes_an_old_entry(splat_ls):
+    """An old entry doesn't say which finding it's for. The check still fails at the right line."""
     splat_ls.write({"main.tf": outputs("ba"), "variables.tf": declarations("a")})
     splat_ls(UPDATE)
     splat_ls.write({"variables.tf": declarations("ab")})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+    make_old(splat_ls)
     assert shown(splat_ls) == [("main.tf:1", "var.a")]
+
+
+@pytest.mark.parametrize(("kind", "use"), FAILING_USES)
+def test_a_new_failure_beside_a_repaired_one(splat_ls, kind, use):
+    splat_ls.write({"main.tf": outputs("ab", use), "variables.tf": declarations("a", kind)})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("b", kind)})
+    assert shown(splat_ls) == [("main.tf:1", "var.b")]
+
+
+@pytest.mark.parametrize("condition", ["var.a && var.c", "var.c && var.a"])
+def test_an_entry_outlives_an_edit_that_blames_another_variable(splat_ls, condition):
+    splat_ls.write({"main.tf": outputs("ab"), "variables.tf": declarations("ac")})
+    splat_ls(UPDATE)
+    splat_ls.write({"variables.tf": declarations("ac").replace("var.a ?", f"{condition} ?")})
+    assert shown(splat_ls) == []
 
 
 def test_an_accepted_finding_keeps_the_entries_of_its_later_uses(splat_ls):
@@ -133,22 +151,22 @@ def test_an_accepted_null_keeps_the_entries_of_its_later_uses_from_a_switch(spla
 
 
 @pytest.mark.parametrize(
-    ("values", "expected"),
+    ("values", "place"),
     [
-        ([f"[{INDEX}, length(var.list)]", f"[{IN_STRING}, length(var.list)]"], ("main.tf:1", "var.list")),
-        ([f"[{IN_STRING}, length(var.list)]", INDEX], ("main.tf:1", "var.list")),
-        ([INDEX, f"[length(var.list), {IN_STRING}]"], ("main.tf:2", "var.list")),
-        ([f"[{IN_STRING}, length(var.list)]", f"[{INDEX}, length(var.list)]"], ("main.tf:1", "var.b")),
+        ([f"[{INDEX}, length(var.list)]", f"[{IN_STRING}, length(var.list)]"], "main.tf:1"),
+        ([f"[{IN_STRING}, length(var.list)]", INDEX], "main.tf:1"),
+        ([INDEX, f"[length(var.list), {IN_STRING}]"], "main.tf:2"),
+        ([f"[{IN_STRING}, length(var.list)]", f"[{INDEX}, length(var.list)]"], "main.tf:1"),
     ],
 )
-def test_a_new_null_beside_a_blank_switch_fails_the_check(splat_ls, values, expected):
+def test_a_new_null_beside_a_blank_switch_fails_the_check(splat_ls, values, place):
     lines = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
     list_variable = SWITCHES["list"][0].replace("@", "list")
     splat_ls.write({"main.tf": lines.replace("@", "b"), "variables.tf": declarations("b", "text")})
     splat_ls.write({"list.tf": list_variable % '["x"]'})
     splat_ls(UPDATE)
     splat_ls.write({"list.tf": list_variable % "null"})
-    assert shown(splat_ls) == [expected]
+    assert shown(splat_ls) == [(place, "var.list")]
 
 
 def test_a_new_failure_in_lines_that_only_differ_in_order(splat_ls):
@@ -205,11 +223,10 @@ def test_another_block_of_the_same_variable_is_new_on_another_line(splat_ls, pat
 
 @pytest.mark.parametrize("round_", range(40))
 def test_a_new_failure_in_random_lines_fails_the_check(splat_ls, round_):
-    """Each accepted variable also has a line of its own, so the baseline shows which findings it was written for."""
     rng = random.Random(f"{SEED} {round_}")
     kind, use = rng.choice(FAILING_USES)
     lines = {"main.tf": [], "other.tf": []}
-    for names in ["a", "c", *rng.sample(["ab", "ba", "bc", "cb", "abc", "bca", "cba"], 3)]:
+    for names in rng.sample(["a", "c", "ab", "ba", "bc", "cb", "abc", "bca", "cba"], 4):
         rng.choice(list(lines.values())).append(names)
     splat_ls.write({path: outputs(" ".join(rng.sample(own, len(own))), use) for path, own in lines.items()})
     splat_ls.write({"variables.tf": declarations("ac", kind)})

@@ -6,6 +6,7 @@ import subprocess
 import pytest
 
 from splat_ls.terraform.index.environments import MAX_ENVIRONMENTS
+from tests.support.baselines import make_old
 
 SUBNETS = """\
 variable "subnets" { default = { a = { cidr = "10.0.1.0/24" } } }
@@ -139,9 +140,10 @@ def test_an_example_of_a_called_module_brings_nothing_back(splat_ls):
     assert messages(splat_ls) == []
 
     splat_ls.write({"m/main.tf": SWITCH, ".splat-ls.toml": "var-files = []"})
-    splat_ls("check --baseline accepted.json m")
+    splat_ls("check --baseline old.json m")
+    make_old(splat_ls)
     splat_ls.write({".splat-ls.toml": ""})
-    assert splat_ls("check --baseline accepted.json").status == 0
+    assert splat_ls("check --baseline old.json").status == 0
 
 
 def test_files_that_fail_for_another_reason_are_named_too(splat_ls):
@@ -159,6 +161,17 @@ def test_files_that_fail_at_another_use_are_named_too(splat_ls):
     (message,) = messages(splat_ls)
     assert message.startswith("With dev.tfvars,")
     assert message.endswith("(another use fails with qa.tfvars)")
+
+
+def test_a_child_module_that_fails_for_two_arguments_has_one_failing_line(splat_ls):
+    child = SWITCH.replace("var.on ?", "var.on && var.stage == 1 ?")
+    main = 'variable "on" {}\nvariable "stage" {}\n'
+    main += 'module "m" {\n  source = "./m"\n  on = var.on\n  stage = var.stage\n}\n'
+    splat_ls.write(
+        {"main.tf": main, "m/main.tf": child, "dev.tfvars": f"{OFF}stage = 1", "qa.tfvars": f"{ON}stage = 2"}
+    )
+    (message,) = messages(splat_ls, "main.tf")
+    assert message.endswith("(it also fails with qa.tfvars)")
 
 
 @pytest.mark.parametrize(
@@ -342,11 +355,12 @@ def test_a_var_file_replaces_the_environments(splat_ls):
     ]
 
 
-def test_one_baseline_covers_all(splat_ls):
+def test_an_old_baseline_covers_all(splat_ls):
     splat_ls.write(STAGES)
-    splat_ls("check --baseline b.json")
+    splat_ls("check --baseline old.json")
+    make_old(splat_ls)
     splat_ls.write({"envs/qa.tfvars": OFF, "envs/dev.tfvars": ON})
-    assert splat_ls("check --baseline b.json").status == 0
+    assert splat_ls("check --baseline old.json").status == 0
 
 
 def test_a_file_that_cannot_be_read_may_set_any_variable(splat_ls):

@@ -6,6 +6,7 @@ import random
 
 import pytest
 
+from tests.support.baselines import make_old
 from tests.support.engine import SEED
 
 DECLARATIONS = """variable "teams" { type = list(object({ users = list(object({ name = string })) })) }
@@ -113,8 +114,10 @@ def test_a_cause_in_a_called_module_is_also_reported_once_in_its_caller(splat_ls
 def test_what_hides_a_cause_in_a_called_module_hides_its_uses(splat_ls):
     splat_ls.write({"net/net.tf": NET % "", "prod/prod.tf": PROD})
     assert found(splat_ls, "prod --ignore map-splat") == []
-    splat_ls("check net --baseline b.json")
-    assert found(splat_ls, "prod --baseline b.json") == []
+    splat_ls("check net --baseline old.json")
+    assert found(splat_ls, "prod --baseline old.json") == [("prod.tf", 2, "unknown-attribute")]
+    make_old(splat_ls)
+    assert found(splat_ls, "prod --baseline old.json") == []
     splat_ls.write({"net/net.tf": NET % " # splat-ls: ignore[map-splat]"})
     assert found(splat_ls, "prod") == []
 

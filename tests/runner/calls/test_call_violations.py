@@ -6,6 +6,8 @@ import json
 
 import pytest
 
+from tests.support.baselines import make_old
+
 CALL = 'module "m" {\n  source = "./m"\n  %s\n}\n'
 SWITCH = """\
 variable "on" { default = false }
@@ -97,12 +99,14 @@ def test_an_unknown_count_in_an_installed_module(splat_ls):
 @pytest.mark.parametrize(
     ("child", "code"), [(SWITCH, "fails-by-default"), (TYPO, "unknown-attribute"), (WRAPPER, "fails-by-default")]
 )
-def test_whatever_hides_the_finding_in_the_module_hides_that_at_the_call(splat_ls, child, code):
+def test_a_comment_or_an_old_entry_in_the_module_hides_the_finding_at_the_call(splat_ls, child, code):
     splat_ls.write({"main.tf": CALL % "", "m/main.tf": child % "", "m/m/main.tf": SWITCH.replace("false", "true") % ""})
     assert splat_ls("check main.tf").status == 1
     assert splat_ls(f"check main.tf --ignore {code}").status == 0
-    splat_ls("check m --baseline b.json")
-    assert splat_ls("check main.tf --baseline b.json").status == 0
+    splat_ls("check m --baseline old.json")
+    assert splat_ls("check main.tf --baseline old.json").status == 1
+    make_old(splat_ls)
+    assert splat_ls("check main.tf --baseline old.json").status == 0
     for comment in (f" # splat-ls: ignore[{code}]", " # splat-ls: ignore-file"):
         splat_ls.write({"m/main.tf": child % comment})
         assert splat_ls("check").status == 0
