@@ -37,7 +37,7 @@ def test_the_last_note_counts_the_uses_that_are_cut(splat_ls):
 
 def test_a_use_that_fails_in_another_environment_comes_first(splat_ls):
     first, *_ = notes(splat_ls, *[0] * 7, 1)
-    assert first == "Another use fails with prod.tfvars at main.tf:8:29"
+    assert first == "With prod.tfvars, another use fails at main.tf:8:29"
     (finding,) = json.loads(splat_ls("check --format json").out)
     assert finding["message"].startswith("With dev.tfvars, ")
     assert finding["message"].endswith(" (another use fails with prod.tfvars)")
