@@ -19,7 +19,7 @@ SECOND_ZONE = 'output "second" { value = var.zones[1] }\n'
 TWO_ZONES = 'zones = ["a", "b"]\n'
 ONE_ZONE = 'zones = ["a"]\n'
 FAILS_IN_DEV = {"variables.tf": VARIABLES, "main.tf": SECOND_ZONE, "dev.tfvars": ONE_ZONE, "prod.tfvars": TWO_ZONES}
-NEW_IN_PROD = "(the failure with prod.tfvars is new)"
+NEW_IN_PROD = "(not in the baseline for prod.tfvars)"
 
 
 @pytest.fixture
@@ -116,7 +116,35 @@ def test_a_new_use_is_only_accepted_in_the_environments_of_its_cause(splat_ls, p
     assert new_messages(splat_ls, path) == []
     splat_ls.write({"prod.tfvars": app_without("db")})
     (message,) = new_messages(splat_ls, path)
-    assert "the failure with prod.tfvars is new" in message
+    assert message.endswith(NEW_IN_PROD)
+
+
+BY_STAGE = {
+    "variables.tf": VARIABLES + 'variable "stage" {}\n',
+    "dev.tfvars": app_without("db") + 'stage = "dev"\n',
+    "prod.tfvars": app_without("db") + 'stage = "prod"\n',
+}
+IN_DEV = 'output "dev" { value = var.stage == "dev" ? upper(var.app.db) : "" }\n'
+IN_PROD = IN_DEV.replace("dev", "prod")
+
+
+def test_the_finding_is_shown_at_the_use_that_fails_in_the_new_environment(splat_ls):
+    splat_ls.write({**BY_STAGE, "main.tf": IN_DEV})
+    splat_ls(UPDATE)
+    splat_ls.write({"main.tf": IN_DEV + IN_PROD})
+    printed = splat_ls("check --baseline old.json").out
+    assert printed.startswith(
+        f"main.tf:2:53: warning[fails-by-default]: With prod.tfvars, `var.app.db` is null {NEW_IN_PROD}\n"
+    )
+    assert "`var.app` is set at prod.tfvars:1:1" in printed
+
+
+def test_a_cause_is_accepted_in_the_environments_of_its_uses_in_all_files(splat_ls):
+    splat_ls.write({**BY_STAGE, "dev.tf": IN_DEV, "prod.tf": IN_PROD})
+    splat_ls(UPDATE)
+    splat_ls.write({"dev.tf": IN_DEV + IN_PROD.replace('"prod" {', '"copy" {')})
+    assert "another use fails with prod.tfvars" in splat_ls("check dev.tf").out
+    assert new_messages(splat_ls) == []
 
 
 @pytest.mark.parametrize("other", ["region", "db-replica"])
