@@ -235,6 +235,17 @@ def test_an_update_raises_no_count_in_a_module_with_a_syntax_error(accepted, is_
         assert (entry["count"], entry["environments"]) == (1, ["dev.tfvars", "prod.tfvars"])
 
 
+def test_an_update_raises_no_count_if_two_uses_fit_the_same_entry(splat_ls):
+    line = 'output "url" { value = ["db-${var.app["db"]}", "db-${var.app.db}"] }\n'
+    splat_ls.write({"variables.tf": VARIABLES, "main.tf": line, "broken.tf": "locals {\n  a = 1 2\n}\n"})
+    splat_ls.write({"dev.tfvars": app_without("db"), "prod.tfvars": app_without("db")})
+    splat_ls(UPDATE)
+    before = splat_ls.read("old.json")
+    splat_ls.write({"prod.tfvars": app_without()})
+    splat_ls(UPDATE)
+    assert splat_ls.read("old.json") == before
+
+
 @pytest.mark.parametrize("name", ["envs/größe 100%.tfvars", *["\udcff.tfvars"] * (sys.platform == "linux")], ids=ascii)
 def test_an_environment_with_an_unusual_name(splat_ls, name):
     splat_ls.write({**FAILS_IN_DEV, name: ONE_ZONE})
