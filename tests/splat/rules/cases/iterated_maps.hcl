@@ -53,6 +53,8 @@ resource "terraform_data" "a" {
 output "a" { value = var.groups[*].name }
 #>                   ^^^^^^^^^^^^^^^^^^ warning map-splat: `var.groups` is used in `for_each`, so it's a map, not a list
 #> manual: Use `values(merge(var.groups, {}))[*].name`
+#> manual: Use `[for o in merge(var.groups, {}) : o.name]`
+#> manual: Use `{ for k, o in merge(var.groups, {}) : k => o.name }` (keeps the keys)
 
 ### A `dynamic` block and an `import` also take lists
 resource "aws_instance" "a" {

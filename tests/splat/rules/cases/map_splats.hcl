@@ -645,7 +645,9 @@ variable "v" {
 }
 locals { a = var.v[*].name }
 #>           ^^^^^^^^^^^^^ warning map-splat: `var.v` is a map, not a list
-#> manual: Use `values(coalesce(var.v, {}))[*].name`
+#> manual: Use `values(merge(var.v, {}))[*].name`
+#> manual: Use `[for o in merge(var.v, {}) : o.name]`
+#> manual: Use `{ for k, o in merge(var.v, {}) : k => o.name }` (keeps the keys)
 
 ### Nor does a map in tfvars that lacks the key
 variable "v" { type = map(any) }

@@ -80,6 +80,8 @@ variable "x" {
 output "a" { value = var.x[*].id }
 #>                   ^^^^^^^^^^^ warning map-splat: `var.x` is an object, not a list
 #> manual: Use `values(merge(var.x, {}))[*].id`
+#> manual: Use `[for o in merge(var.x, {}) : o.id]`
+#> manual: Use `{ for k, o in merge(var.x, {}) : k => o.id }` (keeps the keys)
 
 ### A map of unknown type may be such an object
 variable "x" { default = null }
@@ -90,6 +92,8 @@ resource "terraform_data" "a" {
 output "a" { value = var.x[*].id }
 #>                   ^^^^^^^^^^^ warning map-splat: `var.x` is used in `for_each`, so it's a map, not a list
 #> manual: Use `values(merge(var.x, {}))[*].id`
+#> manual: Use `[for o in merge(var.x, {}) : o.id]`
+#> manual: Use `{ for k, o in merge(var.x, {}) : k => o.id }` (keeps the keys)
 
 ### The advice at a call suits the other callers too
 module "c" {
