@@ -47,7 +47,7 @@ def test_a_use_that_fails_in_another_environment_comes_first(splat_ls):
 def test_an_editor_gets_notes_that_follow_the_edits(splat_ls, shows_notes):
     splat_ls.write({"variables.tf": VARIABLES, "dev.tfvars": VALUES["dev.tfvars"], "main.tf": ""})
     editor = Editor(splat_ls.folder, text_document={"publishDiagnostics": {"relatedInformation": shows_notes}})
-    text = "# 😀\n" + uses(0, 1)
+    text = 'output "before" { value = "😀" }\n' + uses(0, 1)
     file = editor.open("main.tf", text)
 
     def noted(diagnostic):
@@ -55,8 +55,8 @@ def test_an_editor_gets_notes_that_follow_the_edits(splat_ls, shows_notes):
         return [(note["message"], file.text[file.span(note["location"]["range"])]) for note in related]
 
     expected = [(f"{ALSO} here", "var.zones[1].name")] if shows_notes else []
-    assert [noted(finding) for finding in file.findings] == [expected]
+    assert [noted(finding) for finding in file.findings] == [expected, []]
     file.replace('output "o1"', '\n/* 😀 */ output "o1"')
-    assert [noted(finding) for finding in file.findings] == [expected]
+    assert [noted(finding) for finding in file.findings] == [expected, []]
     fixed = [finding for action in file.actions(text.index("var.zones[0]")) for finding in action["diagnostics"]]
     assert noted(fixed[0]) == expected
