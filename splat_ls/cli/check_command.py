@@ -104,15 +104,8 @@ def check_command(options: CheckOptions) -> int:
 def _findings(linter: Linter, files: Sequence[str], jobs: int) -> list[Report]:
     links = Links(linter, files)
     reports = check_files(linter, links.files, jobs)
-
-    # `links.files` leaves out a folder like `shared` if other folders have symbolic links to all of its code files.
-    # Such a folder isn't a module, so nothing checks `shared/prod.tfvars`.
-    # Record those tfvars files, so that the summary says that they weren't checked.
-    coverage = linter.problems.coverage
-    checked = set(map(os.path.realpath, coverage.environments))
-    for target in set(files).difference(links.files):
-        tfvars = linter.workspace.environment_files(os.path.dirname(target))
-        coverage.without_module.update(file for file in tfvars if os.path.realpath(file) not in checked)
+    if skipped := set(files).difference(links.files):
+        linter.problems.coverage.add_link_targets(skipped, links.files, linter.workspace)
     return links.merge(reports)
 
 

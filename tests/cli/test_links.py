@@ -32,6 +32,57 @@ def test_a_finding_is_reported_once(modules: CommandLine) -> None:
     assert ran.out.endswith("\n2 findings in 1 file. All can be fixed with `splat-ls fix`.\n")
 
 
+ZONES = 'variable "zones" { type = list(string) }\noutput "second" { value = var.zones[1] }\n'
+ONE_ZONE = 'zones = ["a"]\n'
+
+
+def link_from_prod(splat_ls, *targets):
+    """Makes a module `prod` with two zones, which links to each of `targets`."""
+    splat_ls.write({"prod/two.auto.tfvars": 'zones = ["a", "b"]\n'})
+    for target in map(Path, targets):
+        (splat_ls.folder / "prod" / target.name).symlink_to(".." / target)
+
+
+@pytest.mark.parametrize("folder", ["dev", "."])
+@pytest.mark.parametrize("values", ["terraform.tfvars", "one.auto.tfvars"])
+def test_the_summary_names_a_skipped_folder_with_values_of_its_own(splat_ls, folder, values):
+    splat_ls.write({f"{folder}/main.tf": ZONES, f"{folder}/{values}": ONE_ZONE})
+    link_from_prod(splat_ls, f"{folder}/main.tf")
+    ran = splat_ls("check --strict")
+    assert ran.status == 0
+    assert ran.out == (
+        f"No findings in 2 files. Skipped 1 folder (`{folder}`) whose code other folders link to: "
+        "to check it, pass only its files.\n"
+    )
+    by_name = splat_ls(f"check {folder}/main.tf")
+    assert by_name.status == 1
+    assert "Skipped" not in by_name.out
+
+
+def test_the_summary_names_only_a_few_skipped_folders(splat_ls):
+    for name in "abcd":
+        splat_ls.write({f"{name}/{name}.tf": "", f"{name}/terraform.tfvars": ""})
+    link_from_prod(splat_ls, *(f"{name}/{name}.tf" for name in "abcd"))
+    assert splat_ls("check").out.endswith(
+        " Skipped 4 folders (`a`, `b`, `c`, …) whose code other folders link to: to check one, pass only its files.\n"
+    )
+
+
+@pytest.mark.parametrize(
+    ("files", "links"),
+    [
+        ({}, []),
+        ({"dev/terraform.tfvars": ONE_ZONE}, ["dev/terraform.tfvars"]),
+        ({"dev/terraform.tfvars": ONE_ZONE, "dev/versions.tf": "terraform {}\n"}, []),
+    ],
+    ids=["no values", "linked values", "code of its own"],
+)
+def test_the_summary_names_no_other_folder(splat_ls, files, links):
+    splat_ls.write({"dev/main.tf": ZONES, **files})
+    link_from_prod(splat_ls, "dev/main.tf", *links)
+    assert "Skipped" not in splat_ls("check").out
+
+
 def sarif_uris(splat_ls):
     return set(re.findall(r'"uri": "(.*)"', splat_ls("check --format sarif").out))
 
