@@ -70,6 +70,12 @@ def test_a_call_stays_accepted_after_a_harmless_edit(splat_ls, change):
     assert new_messages(splat_ls) == []
 
 
+def test_the_entry_of_a_nested_call_names_the_call_in_its_own_file(splat_ls):
+    middle = VARIABLES + CALL.replace('"app"', '"inner"').replace("./child", "../child")
+    accept(splat_ls, switched_off("on"), **{"middle/main.tf": middle, "main.tf": CALL.replace("./child", "./middle")})
+    assert [entry["expression"] for entry in entries(splat_ls) if entry["path"] == "main.tf"] == ["module.app"]
+
+
 def test_the_entry_of_a_call_accepts_no_second_cause(splat_ls):
     accept(splat_ls, switched_off("on"))
     splat_ls.write({"dev.tfvars": switched_off("on", "logs")})

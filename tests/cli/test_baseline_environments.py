@@ -139,6 +139,30 @@ def test_the_finding_is_shown_at_the_use_that_fails_in_the_new_environment(splat
     assert "`var.app` is set at prod.tfvars:1:1" in printed
 
 
+def test_a_finding_that_moves_to_another_use_keeps_its_severity(splat_ls):
+    variables = 'variable "stage" {}\nvariable "app" { type = object({ zones = optional(list(string)) }) }\n'
+    error_in_dev = 'output "dev" { value = var.stage == "dev" ? var.app.zones[*] : [] }\n'
+    warning_in_prod = 'output "prod" { value = var.stage == "prod" ? length(var.app.zones) : 0 }\n'
+    splat_ls.write({f"{stage}.tfvars": f'stage = "{stage}"\napp = {{}}\n' for stage in ("dev", "prod")})
+    splat_ls.write({"variables.tf": variables, "main.tf": error_in_dev})
+    splat_ls.write({".splat-ls.toml": 'rules.nullable-list-splat = "error"\n'})
+    splat_ls(UPDATE)
+    splat_ls.write({"main.tf": error_in_dev + warning_in_prod})
+    ran = splat_ls("check --baseline old.json --fail-level error")
+    assert ran.out.startswith("main.tf:2:54: error[fails-by-default]: With prod.tfvars, ")
+    assert ran.status == 1
+
+
+def test_one_entry_without_environments_accepts_them_all(splat_ls):
+    splat_ls.write({**BY_STAGE, "main.tf": IN_DEV + IN_DEV.replace('"dev" {', '"copy" {')})
+    splat_ls(UPDATE)
+    first, second = entries(splat_ls)
+    del second["environments"]
+    splat_ls.write({"old.json": json.dumps({"version": 1, "findings": [first, second]})})
+    splat_ls.write({"qa.tfvars": BY_STAGE["dev.tfvars"]})
+    assert new_messages(splat_ls) == []
+
+
 def test_a_cause_is_accepted_in_the_environments_of_its_uses_in_all_files(splat_ls):
     splat_ls.write({**BY_STAGE, "dev.tf": IN_DEV, "prod.tf": IN_PROD})
     splat_ls(UPDATE)
@@ -264,6 +288,7 @@ def test_the_names_of_environments_do_not_depend_on_the_current_folder(splat_ls,
 def test_a_linked_file_has_one_finding_although_its_modules_have_different_environments(splat_ls):
     splat_ls.write({"one/main.tf": VARIABLES + 'output "a" { value = var.zones.*.name }\n'})
     splat_ls.write({"one/dev.tfvars": app_without(), "two/prod.tfvars": app_without()})
+    splat_ls.write({"one/versions.tf": "terraform {}\n"})  # Without code of its own, `one` would be skipped.
     os.symlink("../one/main.tf", "two/main.tf")
     assert splat_ls("check --select legacy-splat --statistics").out.startswith("1  legacy-splat\n")
 

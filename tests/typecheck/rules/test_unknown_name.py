@@ -99,6 +99,7 @@ def test_any_other_name_is_only_reported_in_a_whole_folder(splat_ls, value, mess
         ("versions.tofu", 'language {\n  edition = tofu2024\n  compatible_with { opentofu = ">= 1.12" }\n}\n', True),
         ("versions.tf", "language {}\n", True),
         ("versions.tofu.json", '{"language": {"compatible_with": {"opentofu": ">= 1.12"}}}', True),
+        ("versions.tofu.json", '{"language": {"edition": "tofu2024"}}', True),
         ("bot.tf", 'resource "acme_bot" "a" {\n  language {}\n}\n', False),
     ],
 )
