@@ -130,6 +130,15 @@ def test_a_selection_gets_one_use_of_a_cause(tmp_path, first_output):
     assert selected == file.actions(file.text.index(ID, start), only=["quickfix"])
 
 
+def test_a_selection_is_ignored_at_its_first_underline(tmp_path):
+    editor = Editor(tmp_path)
+    other_switch = SWITCH.replace('"on"', '"logs"').replace("var.on", "var.logs").replace('"x"', '"y"')
+    outputs = f'output "y" {{ value = terraform_data.y[0].id }}\noutput "x" {{ value = {ID} }}\n'
+    file = editor.open("main.tf", other_switch + many_uses(1) + outputs)
+    ignore = actions_in(editor, file, file.range(file.text.index('output "y"'), len(file.text)))[-1]
+    assert "y[0].id } # splat-ls: ignore" in file.after(ignore)
+
+
 def test_a_request_for_one_underline_gets_no_other_use_on_its_line(tmp_path):
     editor = Editor(tmp_path)
     file = editor.open("main.tf", f'{SWITCH}output "a" {{ value = {{ id = {ID}, output = {OUTPUT} }} }}\n')
@@ -209,6 +218,29 @@ async def test_a_new_use_waits_for_the_end_of_typing(editor, uses):
     assert underlines(file) == [ID]
     file.save()
     await editor.until(lambda: sorted(underlines(file)) == [ID, OUTPUT])
+
+
+async def test_a_pause_shows_a_new_use(editor, monkeypatch):
+    # Let the check come before the pause, so that the use is held back first.
+    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 0.3)
+    file = await opened(editor, f"{SWITCH}locals {{\n  old = {ID}\n  new = null\n}}\n")
+    file.replace("null", OUTPUT)
+    await editor.until(lambda: underlines(file) == [ID, OUTPUT])
+
+
+@pytest.mark.parametrize("others", [[], [OUTPUT]])
+async def test_an_old_use_stays_if_one_edit_replaces_it(editor, others):
+    file = await opened(editor, f"{SWITCH}locals {{\n  old = [{', '.join([ID, *others])}]\n}}\n")
+    file.replace(ID, f"upper({ID})")
+    await checked(editor, file)
+    assert underlines(file) == [ID, *others]
+
+
+async def test_a_single_underline_moves_to_the_next_use_at_once(editor):
+    file = await opened(editor, ONE_REPAIR)
+    file.replace("port.number", "port")
+    assert await checked(editor, file) == ["missing-splat"]
+    assert file.findings[0]["range"]["start"]["line"] == 3
 
 
 async def test_an_old_use_stays_while_the_author_types_before_it(editor):
