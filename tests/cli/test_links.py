@@ -51,7 +51,7 @@ def test_the_summary_names_a_skipped_folder_with_values_of_its_own(splat_ls, fol
     ran = splat_ls("check --strict")
     assert ran.status == 0
     assert ran.out == (
-        f"No findings in 2 files. Skipped 1 folder (`{folder}`) whose code other folders link to: "
+        f"No findings in 2 files. Skipped 1 folder (`{folder}`) because other folders link to its code: "
         "to check it, pass only its files.\n"
     )
     by_name = splat_ls(f"check {folder}/main.tf")
@@ -64,7 +64,8 @@ def test_the_summary_names_only_a_few_skipped_folders(splat_ls):
         splat_ls.write({f"{name}/{name}.tf": "", f"{name}/terraform.tfvars": ""})
     link_from_prod(splat_ls, *(f"{name}/{name}.tf" for name in "abcd"))
     assert splat_ls("check").out.endswith(
-        " Skipped 4 folders (`a`, `b`, `c`, …) whose code other folders link to: to check one, pass only its files.\n"
+        " Skipped 4 folders (`a`, `b`, `c`, …) because other folders link to their code: "
+        "to check one, pass only its files.\n"
     )
 
 
@@ -146,6 +147,18 @@ def test_a_fix_that_depends_on_the_module_is_only_suggested(modules):
     modules.write({"test/main.tf": MAP})
     assert "use `values(terraform_data.a)[*].id`" in modules("fix --unsafe test").out
     assert modules.read("shared/common.tf") == COMMON
+
+
+def test_a_finding_with_two_uses_is_reported_once_if_a_third_module_is_not_checked(splat_ls):
+    # Only the second use has an automatic fix, and only the module `a` has another finding with such a fix.
+    switch = 'variable "on" { default = false }\nresource "terraform_data" "x" { count = var.on ? 1 : 0 }\n'
+    values = ['"id-${terraform_data.x[0].id}"', "terraform_data.x[0].id", "terraform_data.a[*].id"]
+    outputs = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+    splat_ls.write({"a/outputs.tf": outputs, "a/main.tf": switch + MAP, "b/main.tf": switch + LIST, "c/main.tf": ""})
+    subprocess.run(["git", "init", "-q"], check=True)
+    for name in "bc":
+        (splat_ls.folder / name / "outputs.tf").symlink_to("../a/outputs.tf")
+    assert splat_ls("check a b --format concise").out.count("[fails-by-default]") == 1
 
 
 def test_link_to_a_missing_tfvars_file_is_no_problem(splat_ls: CommandLine) -> None:
