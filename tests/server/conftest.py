@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.editor import Editor
+
 
 @pytest.fixture(autouse=True)
 def no_errors(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
@@ -18,3 +20,10 @@ def no_errors(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
 def tmp_path(tmp_path):
     """Spells Windows' drive letter in lowercase, as the server and VS Code do in URIs."""
     return Path(tmp_path.anchor.lower(), *tmp_path.parts[1:])
+
+
+@pytest.fixture
+async def editor(tmp_path, monkeypatch):
+    """An editor with an event loop, whose author never pauses."""
+    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
+    return Editor(tmp_path, options={"diagnostics": {"delay": 1}})

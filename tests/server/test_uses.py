@@ -194,13 +194,6 @@ def test_a_warning_is_not_ignored_if_another_use_is_an_error(tmp_path):
 # ------------------------------------------------------------------------------------------ typing
 
 
-@pytest.fixture
-async def editor(tmp_path, monkeypatch):
-    """An editor with an event loop, whose author never pauses."""
-    monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
-    return Editor(tmp_path, options={"diagnostics": {"delay": 1}})
-
-
 @pytest.mark.parametrize(
     "uses",
     [
