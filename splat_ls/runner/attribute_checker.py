@@ -376,6 +376,7 @@ def _message(reported: ReportedViolation) -> Message:
     return Message(
         violation.message,
         condition=violation.condition,
+        detail=violation.detail,
         catch=catch,
         files=tfvars_files(violation.context.module, violation.variables),
         defaults=violation.variables,

@@ -62,7 +62,7 @@ def test_a_later_environment_counts_too(tmp_path):
 
 def test_alone_the_hover_keeps_its_type(tmp_path):
     hover, _ = hover_and_findings(tmp_path, FAILING[0], options={"standalone": True})
-    assert hover.startswith("Fails when `var.on` is false\n\nType: `string`")
+    assert hover.startswith("Fails when `var.on` is false: `terraform_data.lamp` has no instances\n\nType: `string`")
 
 
 @pytest.mark.parametrize("marked", FAILING)

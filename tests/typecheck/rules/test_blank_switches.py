@@ -37,7 +37,8 @@ def call(*arguments):
 @pytest.mark.parametrize("use", USES)
 def test_a_use_is_reported(use):
     (finding,) = check(BLOCK + output(use))
-    assert (finding.code, finding.message) == ("fails-by-default", "Fails when `var.name` is empty")
+    assert finding.code == "fails-by-default"
+    assert finding.message.startswith("Fails when `var.name` is empty: ")
 
 
 def test_a_block_with_for_each():
@@ -136,7 +137,7 @@ def test_a_finding_stays_at_the_other_switch_of_its_block(splat_ls):
     splat_ls.write({"main.tf": caller, "child/main.tf": child})
     assert splat_ls("check --format concise").out.startswith("main.tf:5:")
     (finding,) = check(block + output(IN_STRING))
-    assert finding.message == "Fails when `var.enabled` is false"
+    assert finding.message == "Fails when `var.enabled` is false: `one(terraform_data.a[*].id)` is null"
 
 
 @pytest.mark.parametrize(
@@ -185,7 +186,7 @@ def test_a_use_that_also_needs_a_second_variable_does_not_take_the_entry_of_its_
 def test_a_use_without_an_entry_is_shown_instead_of_its_neighbor(splat_ls):
     splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))})
     finding, _ = splat_ls("check --baseline old.json --format concise").out.split("\n", 1)
-    assert finding.endswith("Fails when `var.name` is empty")
+    assert finding.endswith("Fails when `var.name` is empty: `one(terraform_data.a[*].id)` is null")
 
 
 def test_a_neighbor_keeps_its_entry_if_its_first_use_has_none(splat_ls):

@@ -351,7 +351,7 @@ module "m" {
 }
 resource "terraform_data" "a" {
   count = length(module.m[0].subnets)
-#>               ^^^^^^^^^^^^^^^^^^^ hint fails-when-off: Fails when `var.on` is false
+#>               ^^^^^^^^^^^^^^^^^^^ hint fails-when-off: Fails when `var.on` is false: `module.m` has no instances
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> update: Use `one(module.m[*].subnets[count.index])`

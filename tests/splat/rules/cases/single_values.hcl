@@ -14,7 +14,7 @@ locals { a = terraform_data.single.*.id[var.size] }
 locals { a = var.null_object.*.name[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `(var.null_object[*].name)[0]`
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null: `var.null_object.*.name` is empty
 
 locals {
   pools = [{ disk = { size = 1 } }]

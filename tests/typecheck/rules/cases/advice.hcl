@@ -78,11 +78,11 @@ resource "aws_instance" "this" { vpc_security_group_ids = try(local.settings["gr
 
 ### Null fails if a provider requires the argument
 resource "aws_iam_role_policy_attachment" "this" { policy_arn = terraform_data.off[0].id }
-#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 #> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
 
 resource "aws_iam_role_policy_attachment" "this" { policy_arn = element(terraform_data.off[*].id, 0) }
-#>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off[*].id` is empty
 #> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
 #> guess: Use `try(element(terraform_data.off[*].id, 0), null)` (if it's optional)
 

@@ -125,7 +125,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #> unsafe: Use `values(terraform_data.user)[*].id`
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
-#>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 ### One element of a `for_each` gets another shape
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.id }, b = { id = "b" } } }

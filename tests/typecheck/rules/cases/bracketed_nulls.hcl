@@ -106,7 +106,7 @@ resource "other_thing" "a" {
     for_each = [var.off ? { name = "hunter2" } : null]
     content {
       name = site.value.name
-#>           ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>           ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `site.value` is null
     }
   }
 }
@@ -184,7 +184,7 @@ resource "other_thing" "a" {
     for_each = [var.x]
     content {
       name = site.value[0]
-#>           ^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.x` is null
+#>           ^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.x` is null: `site.value` is null
     }
   }
 }

@@ -58,24 +58,24 @@ locals { a = terraform_data.dark.id }
 #> unsafe: Use `one(terraform_data.dark[*].id)`
 
 resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 : 1 }
-#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `one(terraform_data.off)` is null
 
 ### A missing instance among other values, where a null would go unnoticed
 variable "extra" { default = [] }
 locals { a = [var.extra, terraform_data.off[0].id] }
-#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 module "remote" { source = "example/remote/any" }
 locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 ### Fixes for an instance that doesn't exist by default
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = [terraform_data.few[0].id] }
-#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.few` has no instances
 
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = element(terraform_data.few[*].id, 0) }
@@ -87,7 +87,7 @@ locals { a = element(terraform_data.off[*].id, 1) }
 #> manual: Use `try(element(terraform_data.off[*].id, 1), null)` for the whole call
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
-#>                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 ### A module's output that's null
 module "child" {
@@ -114,7 +114,7 @@ resource "terraform_data" "this" { count = var.on ? 1 : 0 }
 output "id" { value = one(terraform_data.this[*].id) }
 
 locals { a = join(",", [one(terraform_data.off[*].id)]) }
-#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `[one(terraform_data.off[*].id)]` contains null
 
 ### A default that the variable's own validation rejects is never planned
 variable "mode" {
@@ -215,7 +215,7 @@ resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = "id-${terraform_data.dark.id}" }
-#>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                 ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.dark` has no instances
 
 ### A number that the variable's own validation rejects is never planned either
 variable "n" {

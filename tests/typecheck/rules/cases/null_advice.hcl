@@ -1,12 +1,12 @@
 ### A template isn't given null
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.off[0].id }) }
-#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 
 output "a" { value = templatestring(var.name, merge(var.tags, { id = element(terraform_data.off[*].id, 0) })) }
-#>                                                                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>                                                                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off[*].id` is empty
 
 locals { id = terraform_data.off[0].id }
-#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
 output "a" { value = templatefile("a.tftpl", { id = local.id }) }
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.maybe.id }) }

@@ -70,7 +70,7 @@ locals { a = one(var.v[*].name) + 1 }
 locals {
   ids = { for i, o in terraform_data.off : "n${i}" => o.id }
   a   = local.ids["n0"]
-#>      ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#>      ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `local.ids` is empty
 }
 
 ### A map that's passed on may lack an attribute of the next variable
