@@ -79,6 +79,18 @@ vim.api.nvim_create_autocmd("BufWinEnter", {
   end,
 })
 
+-- Draw the findings that arrive in Insert mode when that mode ends, because Neovim only does so in the edited buffer.
+vim.api.nvim_create_autocmd("DiagnosticChanged", {
+  group = group,
+  callback = function(event) require("splat_ls.draw").record(event) end,
+})
+-- Use `ModeChanged` instead of `InsertLeave`, because `InsertLeave` doesn't fire after Ctrl-C.
+vim.api.nvim_create_autocmd("ModeChanged", {
+  group = group,
+  pattern = "i*:[^i]*", -- From any kind of Insert mode to any other mode.
+  callback = function() require("splat_ls.draw").flush() end,
+})
+
 -- Settings that the user sends to a running server replace the plugin's, so have the server ask for both again.
 vim.api.nvim_create_autocmd("LspNotify", {
   group = group,

@@ -1,0 +1,125 @@
+-- Types real keys, and reads the underlines that are drawn: nvim -c 'luafile neovim_drawn.lua'
+--
+-- `vim.diagnostic.get` can't show a lost underline, because Neovim stores findings without drawing them.
+
+local folder = vim.fn.tempname()
+vim.fn.mkdir(folder .. "/.git", "p")
+vim.cmd.cd(folder)
+vim.fn.writefile({ 'resource "terraform_data" "web" {', "count = 2", "}" }, "main.tf")
+vim.fn.writefile({ "locals {", "ids = terraform_data.web[*].id", "}" }, "closed.tf")
+vim.fn.writefile({
+  "locals {",
+  "names = var.hosts.*.name",
+  "inputs = terraform_data.web[*].input",
+  "}",
+  'variable "hosts" { type = list(object({ name = string, ip = string })) }',
+}, "outputs.tf")
+
+-- Returns the underlined pieces of code in a file.
+local function underlined(file)
+  local buffer = vim.fn.bufnr(file)
+  local pieces = {}
+  for _, mark in ipairs(vim.api.nvim_buf_get_extmarks(buffer, -1, 0, -1, { details = true })) do
+    local _, row, column, details = unpack(mark)
+    if vim.startswith(details.hl_group or "", "DiagnosticUnderline") then
+      vim.list_extend(pieces, vim.api.nvim_buf_get_text(buffer, row, column, details.end_row, details.end_col, {}))
+    end
+  end
+  return pieces
+end
+
+-- Yields to Neovim until a condition holds. `vim.wait` wouldn't do, because Neovim reads no keys during that call.
+local function wait_until(name, condition)
+  local deadline = vim.uv.now() + 60000
+  while not condition() do
+    assert(vim.uv.now() < deadline, "timeout: " .. name)
+    coroutine.yield()
+  end
+end
+
+local function wait_for_findings(file, count)
+  wait_until(("%s gets %d findings"):format(file, count), function()
+    return vim.fn.bufexists(file) == 1 and #vim.diagnostic.get(vim.fn.bufnr(file)) == count
+  end)
+end
+
+local function start_typing(keys)
+  vim.api.nvim_input(keys)
+  wait_until("Insert mode starts", function() return vim.fn.mode() == "i" end)
+end
+
+local function stop_typing(key)
+  vim.api.nvim_input(key)
+  wait_until("Insert mode ends", function() return vim.fn.mode() == "n" end)
+end
+
+local function expect(name, actual, expected)
+  assert(vim.deep_equal(actual, expected), ("%s: %s"):format(name, vim.inspect(actual)))
+  io.write(("ok - %s\n"):format(name))
+end
+
+-- Types keys that leave Insert mode, and returns the underlines from before the server has seen the edit.
+local function underlined_at_once(keys, file)
+  local pieces
+  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = function()
+    -- Wait for the other autocommands of this event, which may still draw.
+    vim.schedule(function() pieces = underlined(file) end)
+  end })
+  vim.api.nvim_input(keys)
+  wait_until("Insert mode ends", function() return pieces end)
+  return pieces
+end
+
+local function run()
+  vim.cmd.edit("outputs.tf")
+  wait_for_findings("outputs.tf", 1)
+  vim.cmd.vsplit("main.tf")
+  local expected = { "var.hosts.*.name", "terraform_data.web[*].input" }
+
+  start_typing('2Gccfor_each = toset(["a"])')
+  wait_for_findings("outputs.tf", 2)
+  wait_for_findings("closed.tf", 1)
+  stop_typing("<Esc>")
+  expect("typing in one file leaves the old and new underlines of another", underlined("outputs.tf"), expected)
+
+  vim.cmd.split("closed.tf")
+  wait_until("closed.tf is underlined", function() return underlined("closed.tf")[1] end)
+  expect("a file that was closed is underlined once it's open", underlined("closed.tf"), { "terraform_data.web[*].id" })
+
+  vim.cmd.drop("outputs.tf")
+  start_typing("3Goips = var.hosts.*.ip")
+  wait_for_findings("outputs.tf", 3)
+  stop_typing("<C-c>")
+  table.insert(expected, "var.hosts.*.ip")
+  expect("Ctrl-C draws the underlines", underlined("outputs.tf"), expected)
+
+  expect("a new line moves the underlines down", underlined_at_once("ggO# note<Esc>", "outputs.tf"), expected)
+
+  if not vim.diagnostic.config().update_in_insert then
+    local notes = vim.api.nvim_create_buf(true, false)
+    vim.api.nvim_buf_set_name(notes, "notes.txt")
+    vim.api.nvim_buf_set_lines(notes, 0, -1, true, { "tpyo" })
+    start_typing("i")
+    vim.diagnostic.set(vim.api.nvim_create_namespace("spelling"), notes, { { lnum = 0, col = 0, end_col = 4, message = "typo" } })
+    stop_typing("<Esc>")
+    expect("another tool's findings are left to Neovim", underlined("notes.txt"), {})
+  end
+
+  vim.diagnostic.config({ update_in_insert = true })
+  start_typing("5Gofirst = var.hosts.0")
+  wait_for_findings("outputs.tf", 4)
+  local drawn = underlined("outputs.tf")
+  assert(#drawn == 4, "`update_in_insert` draws in Insert mode")
+  expect("with `update_in_insert`, a new line moves them too", underlined_at_once("<C-Home><CR><Esc>", "outputs.tf"), drawn)
+end
+
+local test = coroutine.create(run)
+vim.fn.timer_start(20, function()
+  local has_passed, problem = coroutine.resume(test)
+  if not has_passed then
+    io.write(("FAILED - %s\n"):format(problem))
+    vim.cmd("cquit")
+  elseif coroutine.status(test) == "dead" then
+    vim.cmd("qall!")
+  end
+end, { ["repeat"] = -1 })
