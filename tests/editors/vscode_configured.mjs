@@ -1,32 +1,26 @@
 // Checks a module in a set-up that a user already has: another extension claims `.tf` and `.hcl`, and the user's
 // settings name a `.venv` that this folder lacks.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { runCommand, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { packLanguages, runCommand, scratchFolder, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
-const scratch = mkdtempSync(path.join(tmpdir(), "splat-ls-configured-"));
-process.on("exit", () => rmSync(scratch, { recursive: true }));
 
-const languages = [
+const otherExtension = packLanguages([
   { id: "tf", aliases: ["Other TF"], extensions: [".tf"] },
   { id: "hcl", aliases: ["Other HCL"], extensions: [".hcl"] },
-];
-const manifest = { publisher: "other", name: "languages", version: "1.0.0", engines: { vscode: "*" }, contributes: { languages } };
-write("extension/package.json", JSON.stringify(manifest));
-execFileSync(process.env.PYTHON, ["-m", "zipfile", "--create", "other.vsix", "extension"], { cwd: scratch });
+]);
 
-write("module/main.tf", "locals {\n  ids = var.hosts.*.id\n}\n");
-write("module/other.tofu", "locals {\n  names = var.hosts.*.name\n}\n");
-write("module/plan.tftest.hcl", 'run "plan" {\n  variables {\n    arns = var.hosts.*.arn\n  }\n}\n');
-write("module/terragrunt.hcl", "locals {\n  ips = var.hosts.*.ip\n}\n");
+const module = scratchFolder({
+  "main.tf": "locals {\n  ids = var.hosts.*.id\n}\n",
+  "other.tofu": "locals {\n  names = var.hosts.*.name\n}\n",
+  "plan.tftest.hcl": 'run "plan" {\n  variables {\n    arns = var.hosts.*.arn\n  }\n}\n',
+  "terragrunt.hcl": "locals {\n  ips = var.hosts.*.ip\n}\n",
+});
 
 const setUp = {
-  install: `code --install-extension '${vsix}' --install-extension '${scratch}/other.vsix'`,
-  module: path.join(scratch, "module"),
+  install: `code --install-extension '${vsix}' --install-extension '${otherExtension}'`,
+  module,
   pictures,
   settings: { "files.associations": { "*.tofu": "hcl" } },
   machineSettings: { "splatLs.interpreter": ".venv/bin/python" },
@@ -72,9 +66,3 @@ await withWorkbench(setUp, async (page) => {
   assert.equal(await command("Fix All").count(), 0);
   step("the commands leave another `.hcl` file alone");
 });
-
-function write(name, text) {
-  const file = path.join(scratch, name);
-  mkdirSync(path.dirname(file), { recursive: true });
-  writeFileSync(file, text);
-}

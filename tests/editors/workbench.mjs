@@ -1,5 +1,5 @@
 // A real VS Code without a screen: code-server, with its window in Chromium.
-import { execSync, spawn } from "node:child_process";
+import { execFileSync, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -81,6 +81,26 @@ export async function withWorkbench({ vsix, install, module, pictures, settings 
     await once(server, "exit");
     rmSync(home, { recursive: true, maxRetries: 20 });
   }
+}
+
+/** Returns a temporary folder with `files`, which maps paths to texts. The folder is removed when the process ends. */
+export function scratchFolder(files) {
+  const folder = mkdtempSync(path.join(tmpdir(), "splat-ls-scratch-"));
+  process.on("exit", () => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    const file = path.join(folder, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
+  return folder;
+}
+
+/** Returns the path of another publisher's extension, which only declares `languages`. */
+export function packLanguages(languages) {
+  const manifest = { publisher: "other", name: "languages", version: "1.0.0", engines: { vscode: "*" }, contributes: { languages } };
+  const folder = scratchFolder({ "extension/package.json": JSON.stringify(manifest) });
+  execFileSync(process.env.PYTHON, ["-m", "zipfile", "--create", "other.vsix", "extension"], { cwd: folder });
+  return path.join(folder, "other.vsix");
 }
 
 /**
