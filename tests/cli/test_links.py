@@ -59,6 +59,20 @@ def test_the_summary_names_a_skipped_folder_with_values_of_its_own(splat_ls, fol
     assert "Skipped" not in by_name.out
 
 
+def test_the_summary_names_a_skipped_folder_that_only_shares_some_of_its_values(splat_ls):
+    splat_ls.write({"dev/main.tf": ZONES, "dev/terraform.tfvars": ONE_ZONE, "dev/shared.auto.tfvars": ""})
+    link_from_prod(splat_ls, "dev/main.tf", "dev/shared.auto.tfvars")
+    assert "Skipped 1 folder (`dev`)" in splat_ls("check").out
+
+
+@pytest.mark.parametrize("values", ["terraform.tfvars", "dev.tfvars"])
+def test_the_summary_names_nothing_if_the_values_are_a_link_to_checked_ones(splat_ls, values):
+    splat_ls.write({"dev/main.tf": ZONES})
+    link_from_prod(splat_ls, "dev/main.tf")
+    (splat_ls.folder / "dev" / values).symlink_to("../prod/two.auto.tfvars")
+    assert splat_ls("check").out == "No findings in 2 files.\n"
+
+
 def test_the_summary_names_only_a_few_skipped_folders(splat_ls):
     for name in "abcd":
         splat_ls.write({f"{name}/{name}.tf": "", f"{name}/terraform.tfvars": ""})

@@ -16,7 +16,11 @@ variable "users" {{
   default = null
 }}
 variable "team" {{
-  type = object({{ users = optional({USERS}), groups = optional(map(list(object({{ mail = string }})))) }})
+  type = object({{
+    users  = optional({USERS})
+    groups = optional(map(list(object({{ mail = string }}))))
+    hosts  = optional(map(object({{ nics = list(object({{ ip = string }})) }})))
+  }})
 }}
 variable "name" {{ default = "ann" }}
 locals {{ users = var.team.users }}
@@ -56,7 +60,16 @@ def test_the_first_fix_merges_the_map(tmp_path, source, mistake, repair):
 
 @pytest.mark.parametrize(
     "mistake",
-    ["keys(@[*])", "values(@[*].mail)", '"to: ${@[*].mail}"', "@.*.mail[0]", "[@[*].mail]", "var.team.groups[*].mail"],
+    [
+        "keys(@[*])",
+        "values(@[*].mail)",
+        '"to: ${@[*].mail}"',
+        "@.*.mail[0]",
+        "[@[*].mail]",
+        "var.team.groups[*].mail",
+        "flatten(var.team.groups[*].mail)",
+        "var.team.hosts.*.nics[0].ip",
+    ],
 )
 def test_every_fix_merges_the_map(tmp_path, mistake):
     fixed, _ = quick_fixes(tmp_path, mistake.replace("@", "var.team.users"))
@@ -97,22 +110,40 @@ def test_a_map_from_tfvars_is_optional_if_its_default_is_null(default, code):
     assert finding.replacement == f"values({code})[*].mail"
 
 
-def engine_values(folder, users):
-    """Returns `(value before the fix, value after the fix, meant value)` for each of `REPAIRS` and `SOURCES`."""
-    rows = [(old.replace("@", at), new.replace("@", at), meant) for old, new, meant in REPAIRS for at in SOURCES]
+@pytest.mark.parametrize(("name", "function"), [("key", "keys"), ("value", "values")])
+def test_the_fix_for_the_entries_merges_the_map(name, function):
+    # Set the map, because only its known keys show that it has no key `key` or `value`.
+    tfvars = f"users = {MEMBERS}\nteam = {{}}\n"
+    (finding,) = check(f"{module_with(f'var.users[*].{name}')}#- terraform.tfvars\n{tfvars}")
+    assert finding.replacement == f"{function}(merge(var.users, {{}}))"
+
+
+def engine_values(folder, users, expressions):
+    """Returns the value of each expression, for each of `SOURCES` in place of `@`. All sources are set to `users`."""
     files = {"main.tf": VARIABLES, "terraform.tfvars": f"users = {users}\nteam = {{ users = {users} }}\n"}
-    results = json_values(folder, sorted({code for row in rows for code in row[:2]}), files)
-    return [(results[old], results[new], meant) for old, new, meant in rows]
+    codes = ["[" + ", ".join(code.replace("@", source) for source in SOURCES) + "]" for code in expressions]
+    results = json_values(folder, codes, files)
+    return [json.loads(results[code]) for code in codes]
 
 
 @pytest.mark.engine
-def test_the_engine_gives_the_same_value_for_null(tmp_path):
-    for before, after, _ in engine_values(tmp_path, "null"):
-        assert before is not None
-        assert after == before
+def test_the_engine_gives_the_same_value_and_type_for_null(tmp_path):
+    # Compare with the engine's `==`, because JSON can't tell a list from a tuple.
+    comparisons = [f"({mistake}) == ({repair})" for mistake, repair, _ in REPAIRS]
+    assert engine_values(tmp_path, "null", comparisons) == [[True] * len(SOURCES)] * len(REPAIRS)
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(
+    ("users", "comparison"),
+    [("null", "@[*].mail == values(coalesce(@, {}))[*].mail"), (MEMBERS, "values(@) == values(merge(@, {}))")],
+    ids=["coalesce for null", "merge for members"],
+)
+def test_the_engine_tells_a_list_from_a_tuple(tmp_path, users, comparison):
+    assert engine_values(tmp_path, users, [comparison]) == [[False] * len(SOURCES)]
 
 
 @pytest.mark.engine
 def test_the_engine_gives_the_meant_value_for_members(tmp_path):
-    for _, after, meant in engine_values(tmp_path, MEMBERS):
-        assert json.loads(after) == meant
+    values = engine_values(tmp_path, MEMBERS, [repair for _, repair, _ in REPAIRS])
+    assert values == [[meant] * len(SOURCES) for _, _, meant in REPAIRS]

@@ -99,6 +99,7 @@ def test_blocks_that_take_the_map_whole_or_not_at_all(readers):
         block() + untyped_block("environment.key"),
         block(for_each="local.wrapped[*]"),
         block(for_each="concat(local.wrapped, [])"),
+        block(for_each="var.on ? local.wrapped : {}"),
         block("variables = {}", for_each="local.wrapped[0]"),
         block("variables = environment.value.text"),
         block("variables = { TEXT = environment.value }"),
