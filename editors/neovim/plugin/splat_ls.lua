@@ -79,7 +79,7 @@ vim.api.nvim_create_autocmd("BufWinEnter", {
   end,
 })
 
--- Draw the findings that arrive in Insert mode when that mode ends, because Neovim only does so in the edited buffer.
+-- When Insert mode ends, draw the findings that have arrived in it, because Neovim only does so in the edited buffer.
 vim.api.nvim_create_autocmd("DiagnosticChanged", {
   group = group,
   callback = function(event) require("splat_ls.draw").record(event) end,

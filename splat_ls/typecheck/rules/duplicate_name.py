@@ -22,8 +22,8 @@ class DuplicateName(NameRule):
     Declarations in different files are only compared if their folder has a `terraform` or `language` block, because
     other folders often hold unrelated snippets.
 
-    If each file of a folder is a root module of its own, its names may also be declared in the other files. In that
-    case, turn this rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`.
+    If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
+    rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`.
 
     `fix` changes nothing, even with `--unsafe`.
     """
