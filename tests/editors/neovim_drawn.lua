@@ -61,10 +61,8 @@ end
 -- Types keys that leave Insert mode, and returns the underlines from before the server has seen the edit.
 local function underlined_at_once(keys, file)
   local pieces
-  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = function()
-    -- Wait for the other autocommands of this event, which may still draw.
-    vim.schedule(function() pieces = underlined(file) end)
-  end })
+  -- This autocommand is the newest, so it runs after those that draw.
+  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = function() pieces = underlined(file) end })
   vim.api.nvim_input(keys)
   wait_until("Insert mode ends", function() return pieces end)
   return pieces
@@ -73,6 +71,9 @@ end
 local function run()
   vim.cmd.edit("outputs.tf")
   wait_for_findings("outputs.tf", 1)
+  expect("hidden findings stay hidden", underlined_at_once("<Cmd>lua vim.diagnostic.hide()<CR>i<Esc>", "outputs.tf"), {})
+  vim.diagnostic.show()
+
   vim.cmd.vsplit("main.tf")
   local expected = { "var.hosts.*.name", "terraform_data.web[*].input" }
 
