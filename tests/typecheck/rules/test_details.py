@@ -87,6 +87,12 @@ def test_the_condition_is_not_repeated(splat_ls):
     assert messages == ["With dev.tfvars, this fails because `var.zones` is empty"]
 
 
+def test_the_detail_does_not_blame_each_element_for_one(splat_ls):
+    # The message can't name the element, because its position may depend on the tfvars file.
+    messages = messages_with(splat_ls, MODULE + output('[["a"], local.ids][*][0]'), dev="on = false", prod="on = true")
+    assert messages == ["With dev.tfvars, this fails because `var.on` is false: an element is empty"]
+
+
 def test_environments_with_the_same_detail_keep_it(splat_ls):
     messages = messages_with(splat_ls, MODULE + output("upper(local.ids[0])"), dev="on = false", prod="on = false")
     assert messages == ["With dev.tfvars and prod.tfvars, this fails because `var.on` is false: `local.ids` is empty"]
