@@ -51,6 +51,7 @@ end
 local function stop_typing(key)
   vim.api.nvim_input(key)
   wait_until("Insert mode ends", function() return vim.fn.mode() == "n" end)
+  coroutine.yield() -- Let Neovim run the callbacks that the key has scheduled.
 end
 
 local function expect(name, actual, expected)
@@ -60,11 +61,17 @@ end
 
 -- Types keys that leave Insert mode, and returns the underlines from before the server has seen the edit.
 local function underlined_at_once(keys, file)
+  -- Drop the findings that arrive meanwhile, because Neovim would draw them.
+  local method = "textDocument/publishDiagnostics"
+  local handler = vim.lsp.handlers[method]
+  vim.lsp.handlers[method] = function() end
   local pieces
-  -- This autocommand is the newest, so it runs after those that draw.
-  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = function() pieces = underlined(file) end })
+  -- Schedule the reading, because the plugin schedules its drawing.
+  local read = vim.schedule_wrap(function() pieces = underlined(file) end)
+  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = read })
   vim.api.nvim_input(keys)
   wait_until("Insert mode ends", function() return pieces end)
+  vim.lsp.handlers[method] = handler
   return pieces
 end
 
@@ -97,6 +104,16 @@ local function run()
   expect("a new line moves the underlines down", underlined_at_once("ggO# note<Esc>", "outputs.tf"), expected)
 
   if not vim.diagnostic.config().update_in_insert then
+    -- Plugins that close brackets map Enter to keys like these, which leave Insert mode for a moment.
+    start_typing("5Golast = var.hosts.*.ip")
+    wait_for_findings("outputs.tf", 4)
+    start_typing("<C-r>=''<CR><Cmd>normal! zz<CR><End> # x")
+    wait_until("the keys are read", function() return vim.fn.getline("."):find("# x") end)
+    coroutine.yield()
+    expect("a mapping draws nothing in Insert mode", underlined("outputs.tf"), {})
+    stop_typing("<Esc>dd")
+    wait_for_findings("outputs.tf", 3)
+
     local notes = vim.api.nvim_create_buf(true, false)
     vim.api.nvim_buf_set_name(notes, "notes.txt")
     vim.api.nvim_buf_set_lines(notes, 0, -1, true, { "tpyo" })

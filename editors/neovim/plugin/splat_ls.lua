@@ -88,7 +88,7 @@ vim.api.nvim_create_autocmd("DiagnosticChanged", {
 vim.api.nvim_create_autocmd("ModeChanged", {
   group = group,
   pattern = "i*:[^i]*", -- From any kind of Insert mode to any other mode.
-  callback = function() require("splat_ls.draw").flush() end,
+  callback = vim.schedule_wrap(function() require("splat_ls.draw").flush() end),
 })
 
 -- Settings that the user sends to a running server replace the plugin's, so have the server ask for both again.

@@ -30,8 +30,13 @@ function M.record(event)
   end
 end
 
--- Draws the findings of the recorded buffers. Call this when Insert mode has ended.
+-- Draws the findings of the recorded buffers. Schedule this call when Insert mode ends.
 function M.flush()
+  -- Keep waiting if Insert mode has resumed, because a mapping can leave that mode for a moment.
+  -- For example, plugins that close brackets run `<C-r>=` or `:normal` on Enter.
+  if vim.fn.mode() == "i" then
+    return
+  end
   local buffers = undrawn
   undrawn = {}
   for buffer, namespaces in pairs(buffers) do
