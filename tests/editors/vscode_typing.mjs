@@ -1,6 +1,6 @@
 // Types lines key by key, and reads the text that comes out. Enter and Tab are pressed while the completions are open.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { packLanguages, scratchFolder, squiggle, step, withWorkbench } from "./workbench.mjs";
 
@@ -24,7 +24,7 @@ await withSettings({}, async (typeInto) => {
     { text: "d = var.hosts[*].id", selected: "id", keys: ["Enter"] },
   ]);
   assert.deepEqual(typed, ["  b = var.hosts[*].interfaces", "  c = var.hosts[*].interfaces", "  d = var.hosts[*].id", "  # end"]);
-  step("Enter and Tab complete half a name, and Enter starts a new line after a complete name");
+  step("Enter and Tab complete a partly typed name, and Enter starts a new line after a complete name");
 
   for (const name of ["more.tofu", "plan.tftest.hcl"]) {
     const lines = await typeInto(name, [{ text: "b = var.hosts[*].id", selected: "id", keys: ["Enter"] }]);
@@ -34,20 +34,41 @@ await withSettings({}, async (typeInto) => {
 });
 
 const OFF = { "editor.acceptSuggestionOnEnter": "off" };
-for (const settings of [OFF, { "[terraform][opentofu]": OFF }]) {
-  await withSettings(settings, async (typeInto) => {
-    for (const name of ["main.tf", "more.tofu"]) {
-      const typed = await typeInto(name, [
-        { text: "b = var.hosts[*].int", selected: "interfaces", keys: ["Enter"] },
-        { text: "c = var.hosts[*].int", selected: "interfaces", keys: ["Tab", "Enter"] },
-      ]);
-      assert.deepEqual(typed, ["  b = var.hosts[*].int", "  c = var.hosts[*].interfaces", "  # end"]);
-    }
-    step(`with ${JSON.stringify(settings)}, only Tab completes, and Enter still indents`);
-  });
+const ON = { "editor.acceptSuggestionOnEnter": "on" };
+
+await withSettings({ ...OFF, "[opentofu]": ON }, async (typeInto) => {
+  await checkThatOnlyTabCompletes(typeInto, "main.tf");
+  step('with "off", only Tab completes, and Enter still indents');
+
+  const typed = await typeInto("more.tofu", [{ text: "b = var.hosts[*].int", selected: "interfaces", keys: ["Enter", "Enter"] }]);
+  assert.deepEqual(typed, ["  b = var.hosts[*].interfaces", "  # end"]);
+  step(`the user's value for a language wins over "off"`);
+});
+
+await withSettings({ "[terraform][opentofu]": OFF }, async (typeInto) => {
+  await checkThatOnlyTabCompletes(typeInto, "more.tofu");
+  step('with "off" for two languages');
+});
+
+await withSettings({}, async (typeInto, page, folder) => {
+  mkdirSync(path.join(folder, ".vscode"));
+  writeFileSync(path.join(folder, ".vscode/settings.json"), JSON.stringify(OFF));
+  const workspace = path.join(folder, "../two.code-workspace");
+  writeFileSync(workspace, JSON.stringify({ folders: [{ path: folder }, { path: scratchFolder({}) }] }));
+  await page.goto(new URL(`/?workspace=${workspace}`, page.url()).href);
+  await checkThatOnlyTabCompletes(typeInto, "main.tf");
+  step('with "off" for one of several folders');
+});
+
+async function checkThatOnlyTabCompletes(typeInto, name) {
+  const typed = await typeInto(name, [
+    { text: "b = var.hosts[*].int", selected: "interfaces", keys: ["Tab", "Enter"] },
+    { text: "c = var.hosts[*].int", selected: "interfaces", keys: ["Enter"] },
+  ]);
+  assert.deepEqual(typed, ["  b = var.hosts[*].interfaces", "  c = var.hosts[*].int", "  # end"]);
 }
 
-/** Opens a window with the user's `settings`, and runs `use(typeInto)` in it. */
+/** Opens a window with the user's `settings`, and runs `use(typeInto, page, folder)` in it. */
 async function withSettings(settings, use) {
   const setUp = {
     install: `code --install-extension '${vsix}' --install-extension '${otherExtension}'`,
@@ -55,7 +76,9 @@ async function withSettings(settings, use) {
     pictures,
     settings: { "files.autoSave": "off", ...settings },
   };
-  await withWorkbench(setUp, (page, folder) => use((name, lines) => typeInto(page, path.join(folder, name), lines)));
+  await withWorkbench(setUp, (page, folder) => {
+    return use((name, lines) => typeInto(page, path.join(folder, name), lines), page, folder);
+  });
 }
 
 /**
