@@ -68,8 +68,9 @@ local function underlined_at_once(keys, file)
   local pieces
   -- Schedule the reading, because the plugin schedules its drawing.
   local read = vim.schedule_wrap(function() pieces = underlined(file) end)
-  vim.api.nvim_create_autocmd("InsertLeave", { once = true, callback = read })
-  vim.api.nvim_input(keys)
+  vim.api.nvim_create_autocmd("ModeChanged", { pattern = "i:n", once = true, callback = read })
+  -- Don't use `nvim_input`, because its Ctrl-C would discard the keys before it.
+  vim.api.nvim_feedkeys(vim.keycode(keys), "nt", false)
   wait_until("Insert mode ends", function() return pieces end)
   vim.lsp.handlers[method] = handler
   return pieces
@@ -78,7 +79,7 @@ end
 local function run()
   vim.cmd.edit("outputs.tf")
   wait_for_findings("outputs.tf", 1)
-  expect("hidden findings stay hidden", underlined_at_once("<Cmd>lua vim.diagnostic.hide()<CR>i<Esc>", "outputs.tf"), {})
+  expect("hidden findings stay hidden", underlined_at_once("<Cmd>lua vim.diagnostic.hide()<CR>i<C-c>", "outputs.tf"), {})
   vim.diagnostic.show()
 
   vim.cmd.vsplit("main.tf")
@@ -111,7 +112,13 @@ local function run()
     wait_until("the keys are read", function() return vim.fn.getline("."):find("# x") end)
     coroutine.yield()
     expect("a mapping draws nothing in Insert mode", underlined("outputs.tf"), {})
-    stop_typing("<Esc>dd")
+    expect("an edit right after Esc moves the underlines", underlined_at_once("<Esc>ggdd", "outputs.tf"), {
+      "var.hosts.*.name",
+      "terraform_data.web[*].input",
+      "var.hosts.*.ip",
+      "var.hosts.*.ip",
+    })
+    vim.cmd("5delete")
     wait_for_findings("outputs.tf", 3)
 
     local notes = vim.api.nvim_create_buf(true, false)
@@ -124,11 +131,11 @@ local function run()
   end
 
   vim.diagnostic.config({ update_in_insert = true })
-  start_typing("5Gofirst = var.hosts.0")
+  start_typing("3Gofirst = var.hosts.0")
   wait_for_findings("outputs.tf", 4)
   local drawn = underlined("outputs.tf")
   assert(#drawn == 4, "`update_in_insert` draws in Insert mode")
-  expect("with `update_in_insert`, a new line moves them too", underlined_at_once("<C-Home><CR><Esc>", "outputs.tf"), drawn)
+  expect("with `update_in_insert`, a new line moves them too", underlined_at_once("<C-Home><CR><C-c>", "outputs.tf"), drawn)
 end
 
 local test = coroutine.create(run)

@@ -84,7 +84,11 @@ vim.api.nvim_create_autocmd("DiagnosticChanged", {
   group = group,
   callback = function(event) require("splat_ls.draw").record(event) end,
 })
--- Use `ModeChanged` instead of `InsertLeave`, because `InsertLeave` doesn't fire after Ctrl-C.
+vim.api.nvim_create_autocmd("InsertLeave", {
+  group = group,
+  callback = function(event) require("splat_ls.draw").forget(event) end,
+})
+-- Draw on `ModeChanged` instead of `InsertLeave`, because `InsertLeave` doesn't fire after Ctrl-C.
 vim.api.nvim_create_autocmd("ModeChanged", {
   group = group,
   pattern = "i*:[^i]*", -- From any kind of Insert mode to any other mode.

@@ -30,6 +30,12 @@ function M.record(event)
   end
 end
 
+-- Handles `InsertLeave`. Forgets the event's buffer, because Neovim draws that buffer's findings itself.
+-- Drawing them again in `flush` could put them on the wrong lines, as after a mapping that runs `<Esc>dd`.
+function M.forget(event)
+  undrawn[event.buf] = nil
+end
+
 -- Draws the findings of the recorded buffers. Schedule this call when Insert mode ends.
 function M.flush()
   -- Keep waiting if Insert mode has resumed, because a mapping can leave that mode for a moment.
