@@ -47,7 +47,7 @@ await withSettings({ ...OFF, "[opentofu]": ON }, async (typeInto) => {
 
 await withSettings({ "[terraform][opentofu]": OFF }, async (typeInto) => {
   await checkThatOnlyTabCompletes(typeInto, "more.tofu");
-  step('with "off" for two languages');
+  step('with "off" under `[terraform][opentofu]`, only Tab completes');
 });
 
 await withSettings({}, async (typeInto, page, folder) => {
@@ -57,7 +57,7 @@ await withSettings({}, async (typeInto, page, folder) => {
   writeFileSync(workspace, JSON.stringify({ folders: [{ path: folder }, { path: scratchFolder({}) }] }));
   await page.goto(new URL(`/?workspace=${workspace}`, page.url()).href);
   await checkThatOnlyTabCompletes(typeInto, "main.tf");
-  step('with "off" for one of several folders');
+  step('with "off" in one of several folders, only Tab completes');
 });
 
 async function checkThatOnlyTabCompletes(typeInto, name) {

@@ -4,7 +4,8 @@
  * By default, Enter accepts the selected completion, even if that changes nothing.
  * Many lines of HCL end in a name, so Enter often wouldn't start a new line.
  *
- * `configurationDefaults` sets `editor.acceptSuggestionOnEnter` to "smart", which only accepts a change of the text.
+ * `configurationDefaults` sets `editor.acceptSuggestionOnEnter` to "smart".
+ * Enter then only accepts a completion that changes the text.
  * One key lists all the languages, because a default under `[terraform]` would win over the user's own value under
  * `[terraform][opentofu]`.
  *
