@@ -12,6 +12,7 @@ from tests.support.terraform import failing_plans, write
 pytestmark = pytest.mark.engine
 
 COUNT = 300
+MESSAGE = re.compile(r"Fails when `var\.(\w+)` is (\w+)(?:: `terraform_data\.x` has no instances)?")
 VARIABLES = {
     # The type, the default, and the values by the word that a message has for them.
     "a": ("bool", "true", {"true": "true", "false": "false"}),
@@ -64,7 +65,7 @@ def test_the_plan_with_the_named_value_fails(tmp_path):
         for _, finding in findings_of({"main.tf": main, "variables.tf": declared}):
             if finding.code != "fails-when-off":
                 continue
-            variable, word = re.fullmatch(r"Fails when `var\.(\w+)` is (\w+)", finding.message).groups()
+            variable, word = MESSAGE.fullmatch(finding.message).groups()
             for attempt in range(3):
                 inputs = {name: rng.choice(list(values.values())) for name, (_, _, values) in VARIABLES.items()}
                 inputs[variable] = VARIABLES[variable][2][word]
