@@ -201,6 +201,86 @@ def test_the_name_at_the_cursor_is_replaced(typed: str) -> None:
     assert apply_edits(text, [TextEdit(found.span, "node-pool")]).endswith("  x = [var.pools[*].node-pool, 1]\n}\n")
 
 
+def accepted(value):
+    """Returns `value` after a completion, with `<>` in place of the accepted name."""
+    text, found = completion(f"""
+resource "a" "b" {{
+  dynamic "rule" {{
+    for_each = var.pools
+    content {{
+      x = {value}
+    }}
+  }}
+}}
+""")
+    assert found
+    assert found.types
+    return apply_edits(text, [TextEdit(found.span, "<>")]).split("      x = ")[1].splitlines()[0]
+
+
+@pytest.mark.parametrize("typed", ["", "lab"])
+@pytest.mark.parametrize(
+    "following",
+    [
+        "local.merged",
+        "var.pools[*].labels",
+        "var.undeclared",
+        "module.app.site",
+        "data.aws_availability_zones.all",
+        "aws_instance.web[*].id",
+        "each.value",
+        "count.index",
+        "path.module",
+        "run.setup.id",
+        "pool.labels",
+        "rule.value",
+        "-var.number",
+        "length(var.pools)",
+        "provider::aws::arn_parse(var.arn)",
+        "true",
+        "false",
+        "null",
+    ],
+)
+def test_an_expression_after_the_cursor_stays(typed, following):
+    line = "[for pool in var.pools : concat(var.pools[*].{})]"
+    assert accepted(line.format(f"{typed}$0{following}")) == line.format(f"<>{following}")
+
+
+@pytest.mark.parametrize("following", ["8080", "1.5", "-1", "pool", "pool[0]", "rule"])
+def test_a_number_or_loop_variable_right_after_the_dot_stays(following):
+    line = "[for pool in var.pools : concat(var.pools[*].{})]"
+    assert accepted(line.format(f"$0{following}")) == line.format(f"<>{following}")
+
+
+def test_a_call_stays_even_if_its_name_is_offered():
+    assert accepted("[{ max = 1 }][0].$0max(1, 2)") == "[{ max = 1 }][0].<>max(1, 2)"
+
+
+@pytest.mark.parametrize(
+    ("marked", "expected"),
+    [
+        # The name is misspelled or outdated.
+        ("var.pools[*].l$0abesl", "var.pools[*].<>"),
+        ("var.pools[*].$0old_name", "var.pools[*].<>"),
+        ("var.pools[*].$0nics[0].ip", "var.pools[*].<>[0].ip"),
+        ("var.pools[*].$0disk.size", "var.pools[*].<>.size"),
+        # The rest of the name could start an expression, but there's no evidence that it does.
+        ("var.pools[*].user_$0data", "var.pools[*].<>"),
+        ("var.pools[*].$0count", "var.pools[*].<>"),
+        ("var.pools[*].ip$04", "var.pools[*].<>"),
+        ("[for s in var.pools : s.zone$0s]", "[for s in var.pools : s.<>]"),
+        # The name is offered, although it looks like the start of an expression.
+        ("[{ data = { a = 1 } }][*].$0data.a", "[{ data = { a = 1 } }][*].<>.a"),
+        ("[{ data = { a = 1 } }][*].zo$0data.a", "[{ data = { a = 1 } }][*].<>.a"),
+        ("[{ metadata = { a = 1 } }][*].meta$0data.a", "[{ metadata = { a = 1 } }][*].<>.a"),
+        ("[for labels in var.pools : labels.$0labels]", "[for labels in var.pools : labels.<>]"),
+    ],
+)
+def test_an_old_name_leaves_no_rest(marked, expected):
+    assert accepted(marked) == expected
+
+
 def test_attributes_of_a_default():
     _, found = completion('variable "sites" { default = [{ size = 1 }] }\nlocals { a = var.sites[*].$0')
     assert found.types == {"size": "number"}
