@@ -49,6 +49,10 @@ vim.api.nvim_create_autocmd("LspAttach", {
 vim.api.nvim_create_autocmd({ "FocusGained", "ShellCmdPost", "TermLeave" }, {
   group = group,
   callback = vim.schedule_wrap(function()
+    -- Do nothing in the command-line window, which `q:` opens, because `:checktime` raises E11 there.
+    if vim.fn.getcmdwintype() ~= "" then
+      return
+    end
     for _, client in ipairs(vim.lsp.get_clients({ name = "splat_ls" })) do
       for _, buffer in ipairs(vim.tbl_keys(client.attached_buffers)) do
         local exists = vim.fn.filereadable(vim.api.nvim_buf_get_name(buffer)) == 1
