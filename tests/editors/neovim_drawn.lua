@@ -76,11 +76,33 @@ local function underlined_at_once(keys, file)
   return pieces
 end
 
+-- Checks that the plugin doesn't draw again what Neovim has drawn in Insert mode, because the positions may be outdated.
+local function check_with_update_in_insert(description, setting)
+  vim.diagnostic.config({ update_in_insert = setting })
+  start_typing("3Gofirst = var.hosts.0")
+  wait_for_findings("outputs.tf", 4)
+  local drawn = underlined("outputs.tf")
+  assert(#drawn == 4, "`update_in_insert` draws in Insert mode")
+  local name = ("a new line moves the underlines if `update_in_insert` is %s"):format(description)
+  expect(name, underlined_at_once("<C-Home><CR><C-c>", "outputs.tf"), drawn)
+
+  vim.cmd("5delete | 1delete")
+  wait_for_findings("outputs.tf", 3)
+end
+
 local function run()
   vim.cmd.edit("outputs.tf")
   wait_for_findings("outputs.tf", 1)
   expect("hidden findings stay hidden", underlined_at_once("<Cmd>lua vim.diagnostic.hide()<CR>i<C-c>", "outputs.tf"), {})
   vim.diagnostic.show()
+
+  vim.api.nvim_input("q:")
+  wait_until("the command-line window opens", function() return vim.fn.getcmdwintype() == ":" end)
+  vim.api.nvim_exec_autocmds("FocusGained", {})
+  coroutine.yield() -- Let Neovim run the callback that the event has scheduled.
+  vim.api.nvim_input(":quit<CR>")
+  wait_until("the command-line window closes", function() return vim.fn.getcmdwintype() == "" end)
+  expect("regaining the focus in the command-line window raises no error", vim.v.errmsg, "")
 
   vim.cmd.vsplit("main.tf")
   local expected = { "var.hosts.*.name", "terraform_data.web[*].input" }
@@ -130,12 +152,18 @@ local function run()
     expect("another tool's findings are left to Neovim", underlined("notes.txt"), {})
   end
 
-  vim.diagnostic.config({ update_in_insert = true })
-  start_typing("3Gofirst = var.hosts.0")
-  wait_for_findings("outputs.tf", 4)
-  local drawn = underlined("outputs.tf")
-  assert(#drawn == 4, "`update_in_insert` draws in Insert mode")
-  expect("with `update_in_insert`, a new line moves them too", underlined_at_once("<C-Home><CR><C-c>", "outputs.tf"), drawn)
+  if not vim.diagnostic.config().update_in_insert then
+    vim.diagnostic.config({ update_in_insert = function() return false end })
+    start_typing("3Gofirst = var.hosts.0")
+    wait_for_findings("outputs.tf", 4)
+    stop_typing("<C-c>")
+    expect("Ctrl-C draws if `update_in_insert` is a function that returns false", #underlined("outputs.tf"), 4)
+    vim.cmd("4delete")
+    wait_for_findings("outputs.tf", 3)
+  end
+
+  check_with_update_in_insert("true", true)
+  check_with_update_in_insert("a function that returns true", function() return true end)
 end
 
 local test = coroutine.create(run)

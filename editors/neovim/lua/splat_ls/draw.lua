@@ -17,14 +17,23 @@ local function is_ours(namespace)
   end)
 end
 
+-- Returns whether `update_in_insert` makes Neovim draw a buffer's findings in Insert mode.
+-- The user may have set that option to a function, which decides for each namespace and buffer.
+local function is_drawn_at_once(namespace, buffer)
+  local option = vim.diagnostic.config().update_in_insert
+  if type(option) == "function" then
+    return option(namespace, buffer)
+  end
+  return option
+end
+
 -- Handles `DiagnosticChanged`. Records the event's buffer if Neovim has put off drawing our findings.
 function M.record(event)
-  -- With `update_in_insert`, Neovim has already drawn the findings.
-  if vim.fn.mode() ~= "i" or vim.diagnostic.config().update_in_insert then
+  if vim.fn.mode() ~= "i" then
     return
   end
   local namespace = vim.tbl_get(event, "data", "diagnostics", 1, "namespace")
-  if is_ours(namespace) then
+  if is_ours(namespace) and not is_drawn_at_once(namespace, event.buf) then
     undrawn[event.buf] = undrawn[event.buf] or {}
     undrawn[event.buf][namespace] = true
   end
