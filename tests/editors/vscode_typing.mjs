@@ -6,18 +6,35 @@ import { packLanguages, scratchFolder, squiggle, step, withWorkbench } from "./w
 
 const [vsix, pictures] = process.argv.slice(2);
 
-// Like HashiCorp's extension, this one gives test files a language of their own.
-const otherExtension = packLanguages([{ id: "terraform-test", extensions: [".tftest.hcl"] }]);
+// Like the official extensions, this one gives test files and OpenTofu's tfvars files languages of their own.
+const otherExtension = packLanguages([
+  { id: "terraform-test", aliases: ["Terraform Test"], extensions: [".tftest.hcl"] },
+  { id: "opentofu-test", aliases: ["OpenTofu Test"], extensions: [".tofutest.hcl"] },
+  { id: "opentofu-vars", aliases: ["OpenTofu Vars"], filenames: ["tofu.tfvars"] },
+]);
 
-// The typing starts after the line with the legacy splat. That splat's underline shows that the server has the file.
+// The typing starts after the second line. The underline of a legacy splat shows that the server has the file.
+// The tab size is read in files without indentation, because VS Code detects the size of any other file.
 const module = scratchFolder({
   "main.tf": "locals {\n  a = var.hosts.*.id\n}\n",
   "more.tofu": "locals {\n  z = var.hosts.*.id\n}\n",
   "plan.tftest.hcl": "variables {\n  a = var.hosts.*.id\n}\n",
+  "edited.tf": "locals {\n  a = var.hosts.*.id\n  b = concat(local.a)\n  c = var.hosts[*].inetrfaces\n}\n",
+  "dev.tfvars": "# Switches\nfirst = true\n# Last line\n",
+  "tofu.tfvars": "# Switches\nfirst = true\n# Last line\n",
+  "empty.tf": "",
+  "empty.tofu": "",
+  "empty.tftest.hcl": "",
+  "empty.tofutest.hcl": "",
   "variables.tf": 'variable "hosts" { type = list(object({ id = string, id_list = any, interfaces = any })) }\n',
 });
 
-await withSettings({}, async (typeInto) => {
+const TFVARS_FILES = ["dev.tfvars", "tofu.tfvars"];
+
+// VS Code suggests the words of a file by default, and those are the only completions in a tfvars file.
+const WORD_SUGGESTIONS = { "editor.wordBasedSuggestions": "currentDocument" };
+
+await withSettings({}, async (typeInto, page, folder) => {
   const typed = await typeInto("main.tf", [
     { text: "b = var.hosts[*].int", selected: "interfaces", keys: ["Enter", "Enter"] },
     { text: "c = var.hosts[*].int", selected: "interfaces", keys: ["Tab", "Enter"] },
@@ -31,14 +48,51 @@ await withSettings({}, async (typeInto) => {
     assert.deepEqual(lines, ["  b = var.hosts[*].id", "  # end"]);
     step(`Enter starts a new line in ${name}`);
   }
+
+  await open(page, "edited.tf");
+  await squiggle(page, "info").waitFor();
+  await moveTo(page, { line: 3, after: "b = concat(" });
+  await page.keyboard.type("var.hosts[*].int", { delay: 30 });
+  await waitForCompletion(page, { selected: "interfaces", word: "int" });
+  await press(page, ["Tab", ",", "Space"]);
+  await moveTo(page, { line: 4, after: "c = var.hosts[*].in" });
+  await page.keyboard.press("Control+Space");
+  await waitForCompletion(page, { selected: "interfaces", word: "in" });
+  await page.keyboard.press("Tab");
+  const edited = await save(page, path.join(folder, "edited.tf"));
+  assert.deepEqual(edited.slice(2, 4), ["  b = concat(var.hosts[*].interfaces, local.a)", "  c = var.hosts[*].interfaces"]);
+  step("a completion keeps the reference after the cursor, but replaces a misspelled name");
+
+  for (const name of ["empty.tf", "empty.tofu", "empty.tftest.hcl", "empty.tofutest.hcl", ...TFVARS_FILES]) {
+    await checkTabSize(page, name, 2);
+  }
+  step("the tab size is 2 in every language");
+});
+
+await withSettings({ ...WORD_SUGGESTIONS, "[terraform][opentofu]": { "editor.tabSize": 3 } }, async (typeInto, page) => {
+  for (const name of TFVARS_FILES) {
+    const typed = await typeInto(name, [{ text: "second = true", selected: "true", keys: ["Enter"] }]);
+    assert.deepEqual(typed, ["second = true", "# end"]);
+    step(`Enter starts a new line after \`true\` in ${name}`);
+  }
+
+  await checkTabSize(page, "empty.tf", 3);
+  await checkTabSize(page, "empty.tofu", 3);
+  step("the user's tab size for a language wins");
 });
 
 const OFF = { "editor.acceptSuggestionOnEnter": "off" };
 const ON = { "editor.acceptSuggestionOnEnter": "on" };
 
-await withSettings({ ...OFF, "[opentofu]": ON }, async (typeInto) => {
+await withSettings({ ...OFF, ...WORD_SUGGESTIONS, "[opentofu]": ON }, async (typeInto) => {
   await checkThatOnlyTabCompletes(typeInto, "main.tf");
   step('with "off", only Tab completes, and Enter still indents');
+
+  for (const name of TFVARS_FILES) {
+    const lines = await typeInto(name, [{ text: "second = tr", selected: "true", keys: ["Enter"] }]);
+    assert.deepEqual(lines, ["second = tr", "# end"]);
+    step(`with "off", Enter doesn't complete in ${name}`);
+  }
 
   const typed = await typeInto("more.tofu", [{ text: "b = var.hosts[*].int", selected: "interfaces", keys: ["Enter", "Enter"] }]);
   assert.deepEqual(typed, ["  b = var.hosts[*].interfaces", "  # end"]);
@@ -68,6 +122,11 @@ async function checkThatOnlyTabCompletes(typeInto, name) {
   assert.deepEqual(typed, ["  b = var.hosts[*].interfaces", "  c = var.hosts[*].int", "  # end"]);
 }
 
+async function checkTabSize(page, name, size) {
+  await open(page, name);
+  await page.locator("#status\\.editor\\.indentation", { hasText: `Spaces: ${size}` }).waitFor();
+}
+
 /** Opens a window with the user's `settings`, and runs `use(typeInto, page, folder)` in it. */
 async function withSettings(settings, use) {
   const setUp = {
@@ -87,27 +146,51 @@ async function withSettings(settings, use) {
  * After each line's `text`, this function waits until the completion `selected` has the focus, and presses the `keys`.
  */
 async function typeInto(page, file, lines) {
-  const name = path.basename(file);
-  await page.locator(".explorer-folders-view .monaco-list-row", { hasText: name }).dblclick();
-  await page.locator(`.monaco-editor[data-uri$='${name}']`).click();
-  await squiggle(page, "info").waitFor();
+  const isTfvars = file.endsWith(".tfvars");
+  await open(page, path.basename(file));
+  if (!isTfvars) {
+    await squiggle(page, "info").waitFor();
+  }
   await press(page, ["Control+Home", "ArrowDown", "End", "Enter"]);
   for (const { text, selected, keys } of lines) {
-    await page.keyboard.type(text, { delay: 30 });
-    const focused = page.locator(".suggest-widget.visible .monaco-list-row.focused .label-name");
-    // Wait for the highlight too, because it shows that the list has caught up with the last key.
-    const word = text.split(".").at(-1);
-    await focused
-      .filter({ hasText: new RegExp(`^${selected}$`) })
-      .filter({ has: page.locator(`.highlight:text-is("${word}")`) })
-      .waitFor();
+    // Type slowly in a tfvars file, because fast keys keep VS Code's word suggestions from opening.
+    await page.keyboard.type(text, { delay: isTfvars ? 200 : 30 });
+    await waitForCompletion(page, { selected, word: text.split(/[. ]/).at(-1) });
     await press(page, keys);
   }
   await page.keyboard.insertText("# end");
+  return (await save(page, file)).slice(2, -2);
+}
+
+/** Opens a file, and waits until the file has one of our languages. */
+async function open(page, name) {
+  await page.locator(".explorer-folders-view .monaco-list-row").filter({ has: page.getByText(name, { exact: true }) }).dblclick();
+  await page.locator(`.monaco-editor[data-uri$='/${name}']`).click();
+  await page.locator("#status\\.editor\\.mode", { hasText: /terraform|opentofu/i }).waitFor();
+}
+
+/** Moves the cursor to a `line`, counted from 1. `after` is the text between the line's indentation and the cursor. */
+async function moveTo(page, { line, after }) {
+  await press(page, ["Escape", "Control+Home", ...Array(line - 1).fill("ArrowDown"), "Home"]);
+  await press(page, Array(after.length).fill("ArrowRight"));
+}
+
+/** Waits until the completion `selected` has the focus. `word` is the part of the name before the cursor. */
+async function waitForCompletion(page, { selected, word }) {
+  const focused = page.locator(".suggest-widget.visible .monaco-list-row.focused .label-name");
+  // Wait for the highlight too, because it shows that the list has caught up with the last key.
+  await focused
+    .filter({ hasText: new RegExp(`^${selected}$`) })
+    .filter({ has: page.locator(`.highlight:text-is("${word}")`) })
+    .waitFor();
+}
+
+/** Saves the open file, and returns its lines. */
+async function save(page, file) {
   await page.locator(".tab.active.dirty").waitFor();
   await page.keyboard.press("Control+S");
   await page.locator(".tab.active.dirty").waitFor({ state: "detached" });
-  return readFileSync(file, "utf8").split("\n").slice(2, -2);
+  return readFileSync(file, "utf8").split("\n");
 }
 
 async function press(page, keys) {

@@ -3,11 +3,12 @@
  *
  * By default, Enter accepts the selected completion, even if that changes nothing.
  * Many lines of HCL end in a name, so Enter often wouldn't start a new line.
+ * That includes tfvars files, where VS Code suggests the words of the file, such as `true`.
  *
  * `configurationDefaults` sets `editor.acceptSuggestionOnEnter` to "smart".
  * Enter then only accepts a completion that changes the text.
- * One key lists all the languages, because a default under `[terraform]` would win over the user's own value under
- * `[terraform][opentofu]`.
+ * All of the extension's defaults are under one key that lists every language.
+ * A default under `[terraform]` alone would win over the user's own value under `[terraform][opentofu]`.
  *
  * That default also wins over the user's general setting, so Enter would accept completions despite the user's "off".
  * To prevent that, `keybindings` makes Enter type a line break while the context key `splatLs.isEnterOff` is true.
