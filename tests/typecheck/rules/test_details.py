@@ -93,6 +93,18 @@ def test_the_detail_does_not_blame_each_element_for_one(splat_ls):
     assert messages == ["With dev.tfvars, this fails because `var.on` is false: an element is empty"]
 
 
+def test_each_element_is_blamed_if_only_an_enclosing_loop_has_a_working_iteration():
+    (finding,) = check(output('[for ids in [["a"], []] : [ids, ids][*][0]]'))
+    assert finding.full_message == "Each element is empty"
+
+
+def test_the_detail_does_not_replace_a_reason(splat_ls):
+    module = 'variable "name" { type = string }\n' + output('upper(try(var.name, "x"))')
+    messages = messages_with(splat_ls, module, dev="name = null", prod='name = "a"')
+    reason = "`try` only falls back for a missing value, not for null"
+    assert messages == [f"With dev.tfvars, this fails because `var.name` is null: {reason}"]
+
+
 def test_environments_with_the_same_detail_keep_it(splat_ls):
     messages = messages_with(splat_ls, MODULE + output("upper(local.ids[0])"), dev="on = false", prod="on = false")
     assert messages == ["With dev.tfvars and prod.tfvars, this fails because `var.on` is false: `local.ids` is empty"]
