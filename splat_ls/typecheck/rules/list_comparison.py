@@ -18,7 +18,8 @@ class ListComparison(ExpressionRule):
 
         var.disks[*].name == ["data"]    # always false
 
-    Convert the tuple to a list, or check the length:
+    Convert the tuple to a list with the same element type. To test for an empty list, check the length, because
+    `== tolist([])` is false too:
 
         var.disks[*].name == tolist(["data"])
         length(var.disks) == 0
