@@ -23,7 +23,8 @@ class DuplicateName(NameRule):
     other folders often hold unrelated snippets.
 
     If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
-    rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`.
+    rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`. That file replaces any
+    settings above it, so repeat the exclusions and rule settings that you want to keep.
 
     `fix` changes nothing, even with `--unsafe`.
     """
