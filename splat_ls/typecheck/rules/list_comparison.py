@@ -19,7 +19,7 @@ class ListComparison(ExpressionRule):
         var.disks[*].name == ["data"]    # always false
 
     Convert the tuple to a list with the same element type. To test for an empty list, check the length, because
-    `== tolist([])` is false too:
+    an empty list of strings doesn't equal `tolist([])` either:
 
         var.disks[*].name == tolist(["data"])
         length(var.disks) == 0
