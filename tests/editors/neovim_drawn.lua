@@ -150,9 +150,7 @@ local function run()
     vim.diagnostic.set(vim.api.nvim_create_namespace("spelling"), notes, { { lnum = 0, col = 0, end_col = 4, message = "typo" } })
     stop_typing("<Esc>")
     expect("another tool's findings are left to Neovim", underlined("notes.txt"), {})
-  end
 
-  if not vim.diagnostic.config().update_in_insert then
     vim.diagnostic.config({ update_in_insert = function() return false end })
     start_typing("3Gofirst = var.hosts.0")
     wait_for_findings("outputs.tf", 4)

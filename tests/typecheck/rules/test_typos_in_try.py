@@ -36,7 +36,9 @@ CAUGHT = [
     "try(terraform_data.nat[*].outpt, null)",
     "try(terraform_data.nat[0].id[*].name, null)",
     "try(terraform_data.site[local.key].outpt, null)",
+    "try(terraform_data.single.id[local.key], null)",
     "try(terraform_data.site[0].id, null)",
+    "try(terraform_data.site.0.id, null)",
     "try(local.alias[0].outpt, null)",
     "try((terraform_data.single).outpt, null)",
     "try(module.child.whole.outpt, null)",
@@ -50,7 +52,7 @@ def files_with(code):
 
 
 def message_of(code):
-    ((_, finding),) = findings_of(files_with(code))
+    (finding,) = [finding for _, finding in findings_of(files_with(code)) if finding.code != "legacy-index"]
     return finding.message
 
 
