@@ -233,7 +233,8 @@ resource "a" "b" {{
         "path.module",
         "run.setup.id",
         "pool.labels",
-        "rule.value",
+        "rule.key",
+        "rule.value.labels",
         "-var.number",
         "length(var.pools)",
         "provider::aws::arn_parse(var.arn)",
@@ -247,10 +248,15 @@ def test_an_expression_after_the_cursor_stays(typed, following):
     assert accepted(line.format(f"{typed}$0{following}")) == line.format(f"<>{following}")
 
 
-@pytest.mark.parametrize("following", ["8080", "1.5", "-1", "pool", "pool[0]", "rule"])
+@pytest.mark.parametrize("following", ["8080", "1.5", "-1", "pool", "pool[0]"])
 def test_a_number_or_loop_variable_right_after_the_dot_stays(following):
     line = "[for pool in var.pools : concat(var.pools[*].{})]"
     assert accepted(line.format(f"$0{following}")) == line.format(f"<>{following}")
+
+
+def test_a_loop_variable_stays_even_if_an_iterator_has_its_name():
+    line = "[for rule in var.pools : concat(var.pools[*].{}rule.labels)]"
+    assert accepted(line.format("$0")) == line.format("<>")
 
 
 def test_a_call_stays_even_if_its_name_is_offered():
@@ -270,6 +276,10 @@ def test_a_call_stays_even_if_its_name_is_offered():
         ("var.pools[*].$0count", "var.pools[*].<>"),
         ("var.pools[*].ip$04", "var.pools[*].<>"),
         ("[for s in var.pools : s.zone$0s]", "[for s in var.pools : s.<>]"),
+        # The name is outdated, and the enclosing `dynamic` block is still named after it.
+        ("var.pools[*].$0rule.port", "var.pools[*].<>.port"),
+        ("var.pools[*].$0rule.key_id", "var.pools[*].<>.key_id"),
+        ("var.pools[*].$0rule", "var.pools[*].<>"),
         # The name is offered, although it looks like the start of an expression.
         ("[{ data = { a = 1 } }][*].$0data.a", "[{ data = { a = 1 } }][*].<>.a"),
         ("[{ data = { a = 1 } }][*].zo$0data.a", "[{ data = { a = 1 } }][*].<>.a"),
