@@ -24,7 +24,7 @@ class DuplicateName(NameRule):
 
     If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
     rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`. That file replaces any
-    settings above it, so copy those that you need, and adjust their paths.
+    settings above it, so copy those that you need, and adjust `exclude`.
 
     `fix` changes nothing, even with `--unsafe`.
     """
