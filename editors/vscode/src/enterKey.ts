@@ -10,7 +10,7 @@
  * All of the extension's defaults are under one key that lists every language.
  * A default under `[terraform]` alone would win over the user's own value under `[terraform][opentofu]`.
  *
- * That default also wins over the user's general setting, so Enter would accept completions despite the user's "off".
+ * "smart" wins over the user's general setting, so Enter would accept completions despite the user's "off".
  * To prevent that, `keybindings` makes Enter type a line break while the context key `splatLs.isEnterOff` is true.
  */
 
