@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { packLanguages, scratchFolder, squiggle, step, withWorkbench } from "./workbench.mjs";
+import { becomes, packLanguages, scratchFolder, squiggle, step, withWorkbench } from "./workbench.mjs";
 
 const [vsix, pictures] = process.argv.slice(2);
 
@@ -53,11 +53,11 @@ await withSettings({}, async (typeInto, page, folder) => {
   await squiggle(page, "info").waitFor();
   await moveTo(page, { line: 3, after: "b = concat(" });
   await page.keyboard.type("var.hosts[*].int", { delay: 30 });
-  await waitForCompletion(page, { selected: "interfaces", word: "int" });
+  await completion(page, { selected: "interfaces", word: "int" }).waitFor();
   await press(page, ["Tab", ",", "Space"]);
   await moveTo(page, { line: 4, after: "c = var.hosts[*].in" });
   await page.keyboard.press("Control+Space");
-  await waitForCompletion(page, { selected: "interfaces", word: "in" });
+  await completion(page, { selected: "interfaces", word: "in" }).waitFor();
   await page.keyboard.press("Tab");
   const edited = await save(page, path.join(folder, "edited.tf"));
   assert.deepEqual(edited.slice(2, 4), ["  b = concat(var.hosts[*].interfaces, local.a)", "  c = var.hosts[*].interfaces"]);
@@ -153,9 +153,14 @@ async function typeInto(page, file, lines) {
   }
   await press(page, ["Control+Home", "ArrowDown", "End", "Enter"]);
   for (const { text, selected, keys } of lines) {
-    // Type slowly in a tfvars file, because fast keys keep VS Code's word suggestions from opening.
-    await page.keyboard.type(text, { delay: isTfvars ? 200 : 30 });
-    await waitForCompletion(page, { selected, word: text.split(/[. ]/).at(-1) });
+    const word = text.split(/[. ]/).at(-1);
+    if (isTfvars) {
+      await page.keyboard.type(text.slice(0, -word.length), { delay: 30 });
+      await typeUntilSuggested(page, { selected, word });
+    } else {
+      await page.keyboard.type(text, { delay: 30 });
+      await completion(page, { selected, word }).waitFor();
+    }
     await press(page, keys);
   }
   await page.keyboard.insertText("# end");
@@ -175,14 +180,29 @@ async function moveTo(page, { line, after }) {
   await press(page, Array(after.length).fill("ArrowRight"));
 }
 
-/** Waits until the completion `selected` has the focus. `word` is the part of the name before the cursor. */
-async function waitForCompletion(page, { selected, word }) {
+/**
+ * Types `word` slowly, and waits until VS Code's own word suggestion `selected` has the focus.
+ *
+ * If no suggestion appears, the word is erased and typed again, because VS Code doesn't always open that list.
+ * That happens on a busy machine, in a window that has just opened.
+ */
+async function typeUntilSuggested(page, { selected, word }) {
+  for (let attempt = 1; attempt <= 10; attempt++) {
+    await page.keyboard.type(word, { delay: 400 });
+    if (await becomes(completion(page, { selected, word }), "visible", 5000)) {
+      return;
+    }
+    console.log("# The word suggestions didn't open. Trying again.");
+    await press(page, ["Escape", ...Array(word.length).fill("Backspace")]);
+  }
+  throw new Error(`VS Code doesn't suggest \`${selected}\``);
+}
+
+/** Locates the completion `selected` while it has the focus. `word` is the part of the name before the cursor. */
+function completion(page, { selected, word }) {
   const focused = page.locator(".suggest-widget.visible .monaco-list-row.focused .label-name");
-  // Wait for the highlight too, because it shows that the list has caught up with the last key.
-  await focused
-    .filter({ hasText: new RegExp(`^${selected}$`) })
-    .filter({ has: page.locator(`.highlight:text-is("${word}")`) })
-    .waitFor();
+  // Require the highlight too, because it shows that the list has caught up with the last key.
+  return focused.filter({ hasText: new RegExp(`^${selected}$`) }).filter({ has: page.locator(`.highlight:text-is("${word}")`) });
 }
 
 /** Saves the open file, and returns its lines. */

@@ -184,7 +184,7 @@ export async function runCommand(page, command) {
 }
 
 /** Returns whether `locator` reaches `state` within `timeout` milliseconds. */
-async function becomes(locator, state, timeout) {
+export async function becomes(locator, state, timeout) {
   try {
     await locator.waitFor({ state, timeout });
     return true;
