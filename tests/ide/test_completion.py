@@ -201,21 +201,15 @@ def test_the_name_at_the_cursor_is_replaced(typed: str) -> None:
     assert apply_edits(text, [TextEdit(found.span, "node-pool")]).endswith("  x = [var.pools[*].node-pool, 1]\n}\n")
 
 
-def accepted(value):
+def accepted(value, line_break="\n"):
     """Returns `value` after a completion, with `<>` in place of the accepted name."""
-    text, found = completion(f"""
-resource "a" "b" {{
-  dynamic "rule" {{
-    for_each = var.pools
-    content {{
-      x = {value}
-    }}
-  }}
-}}
-""")
+    start = 'resource "a" "b" {\n  dynamic "rule" {\n    for_each = var.pools\n    content {\n      x = '
+    end = "\n    }\n  }\n}\n"
+    text, found = completion(f"{start}{value}{end}".replace("\n", line_break))
     assert found
     assert found.types
-    return apply_edits(text, [TextEdit(found.span, "<>")]).split("      x = ")[1].splitlines()[0]
+    edited = apply_edits(text, [TextEdit(found.span, "<>")]).replace(line_break, "\n")
+    return edited.removeprefix(MODULE + start).removesuffix(end)
 
 
 @pytest.mark.parametrize("typed", ["", "lab"])
@@ -254,6 +248,23 @@ def test_a_number_or_loop_variable_right_after_the_dot_stays(following):
     assert accepted(line.format(f"$0{following}")) == line.format(f"<>{following}")
 
 
+@pytest.mark.parametrize(
+    "line",
+    [
+        "[for p in var.pools : [for q in var.pools : concat(var.pools[*].{}p.labels)]]",
+        "[for p in var.pools : [for q in var.pools : concat(var.pools[*].{}q.labels)]]",
+        "[for k, p in var.pools : concat(var.pools[*].{}k)]",
+        "[for k, p in var.pools : concat(var.pools[*].{}p)]",
+    ],
+)
+def test_each_variable_of_each_enclosing_loop_stays(line):
+    assert accepted(line.format("$0")) == line.format("<>")
+
+
+def test_the_if_of_a_loop_stays():
+    assert accepted("[for p in var.pools : p.lab$0if p.on]") == "[for p in var.pools : p.<>if p.on]"
+
+
 def test_a_loop_variable_stays_even_if_an_iterator_has_its_name():
     line = "[for rule in var.pools : concat(var.pools[*].{}rule.labels)]"
     assert accepted(line.format("$0")) == line.format("<>")
@@ -289,6 +300,94 @@ def test_a_call_stays_even_if_its_name_is_offered():
 )
 def test_an_old_name_leaves_no_rest(marked, expected):
     assert accepted(marked) == expected
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r\n"])
+@pytest.mark.parametrize("typed", ["", "lab"])
+@pytest.mark.parametrize(
+    "marked",
+    [
+        '"${rule.value.$0logs-archive"',
+        '"${rule.value.$0-logs"',
+        '"${rule.value.$0logs/"',
+        '"${rule.value.$0logs.example.com" # See {docs}.',
+        '"😀e\u0301\u2028${rule.value.$0größe"',
+        '"${upper(rule.value.$0logs"',
+        '"%{ for taint in rule.value.$0logs"',
+        '"%{~ if rule.value.$0logs"',
+        # The text is also the name of an attribute.
+        '"web-${rule.value.$0taints"',
+        # A `}` on the same line belongs to other code.
+        '"${rule.key}-${rule.value.$0logs"',
+        '"${rule.value.$0logs-${rule.key}"',
+        '"${rule.value.$0logs%{ if true }-a%{ endif }"',
+        '"${upper("${rule.value.$0logs")}"',
+        '{ a = "${rule.value.$0logs", b = 1 }',
+        # The value has more lines.
+        '{\n  a = "${rule.value.$0logs"\n  b = 1\n}',
+        '{\n  a = 1 2\n  b = "${rule.value.$0logs"\n}',
+        "<<EOT\nhostname ${rule.value.$0web\nEOT",
+        "<<-EOT\n  server {\n    name ${rule.value.$0web\n    port 80\n  }\n  EOT",
+        '<<EOT\n{"name": "${rule.value.$0web"}\nEOT',
+    ],
+)
+def test_the_text_after_an_open_sequence_stays(marked, typed, line_break):
+    assert accepted(marked.replace("$0", f"{typed}$0"), line_break) == marked.replace("$0", "<>")
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r\n"])
+@pytest.mark.parametrize("typed", ["", "lab"])
+@pytest.mark.parametrize(
+    "marked",
+    [
+        'rule.value.$0instance_type = "t3"',
+        "rule.value.$0size   = 2 # In GB.",
+        "rule.value.$0size=2",
+        "rule.value.$0taints = []",
+        "rule.value.$0tags = {\n  a = 1\n}",
+        "concat(rule.value.$0size = 2",
+        "{ a = rule.value.$0b = 1 }",
+        "{\n  a = rule.value.$0b = 1\n}",
+        "rule.value.$0timeouts {\n}",
+        'rule.value.$0dynamic "port" {\n}',
+    ],
+)
+def test_the_next_argument_or_block_keeps_its_name(marked, typed, line_break):
+    assert accepted(marked.replace("$0", f"{typed}$0"), line_break) == marked.replace("$0", "<>")
+
+
+@pytest.mark.parametrize("line_break", ["\n", "\r\n"])
+@pytest.mark.parametrize("old_name", ["$0old", "o$0ld"])
+@pytest.mark.parametrize(
+    "template",
+    [
+        # The sequence is closed, although other code isn't finished.
+        '"${rule.value.NAME}-logs',
+        '"${rule.value.NAME}-${rule."',
+        '"${rule.value.NAME /* Why? */ ~}-logs',
+        '"${upper(rule.value.NAME}"',
+        '"${upper("${rule.value.NAME}")"',
+        '"${merge(rule.value.NAME, { a = 1 })}',
+        '"%{ if rule.value.NAME }a"',
+        'concat("${rule.key}", rule.value.NAME',
+        'concat("%{ if true }a%{ endif }", rule.value.NAME',
+        'concat("$${", rule.value.NAME',
+        "<<EOT\n${rule.value.NAME}\n${rule.\nEOT",
+        # The sequence closes on a later line.
+        '"${merge(rule.value.NAME, # The defaults.\n  {})}"',
+        "<<EOT\n${merge(\n  rule.value.NAME,\n  1 2\n)}\nEOT",
+        # A comment only mentions a sequence.
+        "concat( # Not ${this\n  rule.value.NAME",
+        # No argument follows.
+        "(rule.value.NAME == 1",
+        "{ for p in var.pools : p.NAME => p",
+        "{ var.pools[rule.key].NAME = 1 }",
+        "concat(rule.value.NAME\ny = 1",
+        "[for p in var.pools : p.NAME if p.on",
+    ],
+)
+def test_an_old_name_is_replaced_near_a_sequence_or_argument(template, old_name, line_break):
+    assert accepted(template.replace("NAME", old_name), line_break) == template.replace("NAME", "<>")
 
 
 def test_attributes_of_a_default():
