@@ -66,6 +66,16 @@ def test_a_caught_mistake_keeps_the_remark(code):
     assert message_of(code).endswith(" (the fallback always wins)")
 
 
+def test_a_wrong_key_of_a_data_source_keeps_the_remark():
+    # The instance key is the third step here, but the second step in a reference to a resource.
+    text = """\
+data "aws_ami" "base" { for_each = toset(["prod"]) }
+output "a" { value = try(data.aws_ami.base[0].id, null) }
+"""
+    ((_, finding),) = findings_of({"main.tf": text})
+    assert finding.message.endswith(" (the fallback always wins)")
+
+
 @pytest.mark.engine
 @pytest.mark.parametrize("code", [code for code, _ in REFUSED])
 def test_the_engine_refuses_the_reference(tmp_path, code):
