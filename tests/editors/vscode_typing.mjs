@@ -13,20 +13,26 @@ const otherExtension = packLanguages([
   { id: "opentofu-vars", aliases: ["OpenTofu Vars"], filenames: ["tofu.tfvars"] },
 ]);
 
-// The typing starts after the second line. The underline of a legacy splat shows that the server has the file.
+// The typing starts after the second line.
+// An underline shows that the server has the file: a legacy splat in code, and a misspelled attribute in tfvars.
 // The tab size is read in files without indentation, because VS Code detects the size of any other file.
 const module = scratchFolder({
   "main.tf": "locals {\n  a = var.hosts.*.id\n}\n",
   "more.tofu": "locals {\n  z = var.hosts.*.id\n}\n",
   "plan.tftest.hcl": "variables {\n  a = var.hosts.*.id\n}\n",
   "edited.tf": "locals {\n  a = var.hosts.*.id\n  b = concat(local.a)\n  c = var.hosts[*].inetrfaces\n}\n",
-  "dev.tfvars": "# Switches\nfirst = true\n# Last line\n",
-  "tofu.tfvars": "# Switches\nfirst = true\n# Last line\n",
+  "prefixed.tf": 'locals {\n  d = var.hosts.*.id\n  e = "logs-archive"\n  f = <<-EOT\n    web01\n  EOT\n  instance_type = "t3"\n}\n',
+  "dev.tfvars": "disk = { szie = 1 }\nfirst = true\n# Last line\n",
+  "tofu.tfvars": "disk = { szie = 1 }\nfirst = true\n# Last line\n",
   "empty.tf": "",
   "empty.tofu": "",
   "empty.tftest.hcl": "",
   "empty.tofutest.hcl": "",
-  "variables.tf": 'variable "hosts" { type = list(object({ id = string, id_list = any, interfaces = any })) }\n',
+  "variables.tf": `\
+variable "hosts" { type = list(object({ id = string, id_list = any, interfaces = any })) }
+variable "disk" { type = object({ size = optional(number) }) }
+variable "env" { type = string }
+`,
 });
 
 const TFVARS_FILES = ["dev.tfvars", "tofu.tfvars"];
@@ -62,6 +68,29 @@ await withSettings({}, async (typeInto, page, folder) => {
   const edited = await save(page, path.join(folder, "edited.tf"));
   assert.deepEqual(edited.slice(2, 4), ["  b = concat(var.hosts[*].interfaces, local.a)", "  c = var.hosts[*].interfaces"]);
   step("a completion keeps the reference after the cursor, but replaces a misspelled name");
+
+  await open(page, "prefixed.tf");
+  await squiggle(page, "info").waitFor();
+  for (const { place, text, keys } of [
+    { place: { line: 3, after: 'e = "' }, text: "${var.en", keys: ["Enter", "}", "-"] },
+    { place: { line: 5, after: "" }, text: "${var.en", keys: ["Enter", "}", "-"] },
+    { place: { line: 7, after: "" }, text: "stage = var.en", keys: ["Tab", "Enter"] },
+  ]) {
+    await moveTo(page, place);
+    await page.keyboard.type(text, { delay: 30 });
+    await completion(page, { selected: "env", word: "en" }).waitFor();
+    await press(page, keys);
+  }
+  const prefixed = await save(page, path.join(folder, "prefixed.tf"));
+  assert.deepEqual(prefixed.slice(2, 8), [
+    '  e = "${var.env}-logs-archive"',
+    "  f = <<-EOT",
+    "    ${var.env}-web01",
+    "  EOT",
+    "  stage = var.env",
+    '  instance_type = "t3"',
+  ]);
+  step("a completion keeps the text of a string or heredoc, and the name of the next argument");
 
   for (const name of ["empty.tf", "empty.tofu", "empty.tftest.hcl", "empty.tofutest.hcl", ...TFVARS_FILES]) {
     await checkTabSize(page, name, 2);
@@ -148,9 +177,7 @@ async function withSettings(settings, use) {
 async function typeInto(page, file, lines) {
   const isTfvars = file.endsWith(".tfvars");
   await open(page, path.basename(file));
-  if (!isTfvars) {
-    await squiggle(page, "info").waitFor();
-  }
+  await squiggle(page, isTfvars ? "warning" : "info").waitFor();
   await press(page, ["Control+Home", "ArrowDown", "End", "Enter"]);
   for (const { text, selected, keys } of lines) {
     const word = text.split(/[. ]/).at(-1);
