@@ -23,8 +23,11 @@ class DuplicateName(NameRule):
     other folders often hold unrelated snippets.
 
     If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
-    rule off for the folder, with `rules.duplicate-name = "off"` in a `.splat-ls.toml`. That file replaces any
-    settings above it, so copy those that you need, and adjust `exclude`.
+    rule off for the folder. Give the folder a `.splat-ls.toml`, and write `duplicate-name = "off"` under `[rules]`.
+
+    The new file replaces the `.splat-ls.toml` of any parent folder, so copy the settings that you need from there.
+    Make the paths in `exclude` relative to the new file. For example, in the folder `app`, change `app/vendor` to
+    `./vendor`.
 
     `fix` changes nothing, even with `--unsafe`.
     """
