@@ -323,6 +323,8 @@ def test_an_old_name_leaves_no_rest(marked, expected):
         '"${rule.value.$0logs%{ if true }-a%{ endif }"',
         '"${upper("${rule.value.$0logs")}"',
         '{ a = "${rule.value.$0logs", b = 1 }',
+        r'"{\"name\": \"${rule.value.$0web\"}"',
+        "<<EOT\nserver { name ${rule.value.$0web; }\nEOT",
         # The value has more lines.
         '{\n  a = "${rule.value.$0logs"\n  b = 1\n}',
         '{\n  a = 1 2\n  b = "${rule.value.$0logs"\n}',
@@ -347,6 +349,7 @@ def test_the_text_after_an_open_sequence_stays(marked, typed, line_break):
         "rule.value.$0tags = {\n  a = 1\n}",
         "concat(rule.value.$0size = 2",
         "{ a = rule.value.$0b = 1 }",
+        '{ a = rule.value.$0443 = "https" }',
         "{\n  a = rule.value.$0b = 1\n}",
         "rule.value.$0timeouts {\n}",
         'rule.value.$0dynamic "port" {\n}',
