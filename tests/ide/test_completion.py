@@ -381,7 +381,10 @@ def test_the_next_argument_or_block_keeps_its_name(marked, typed, line_break):
         "<<EOT\n${merge(\n  rule.value.NAME,\n  1 2\n)}\nEOT",
         # A comment only mentions a sequence.
         "concat( # Not ${this\n  rule.value.NAME",
-        # No argument follows.
+        # No argument or block follows.
+        "merge(rule.value.NAME { a = 1 })",
+        "true ? rule.value.NAME {}",
+        "[for p in rule.value.NAME { a = 1 }]",
         "(rule.value.NAME == 1",
         "{ for p in var.pools : p.NAME => p",
         "{ var.pools[rule.key].NAME = 1 }",
