@@ -79,7 +79,7 @@ def mismatch_fixes(site: FailureSite) -> Iterator[Fix | None]:
     elif failure.actual.is_sequence:
         yield from _list_fixes(context, failure.expected)
     elif failure.expected.kinds & SEQUENCES:
-        yield from _as_list(context)
+        yield from _as_list(context, failure.expected)
     elif failure.expected.kind is Kind.BOOL and _is_optional_object_as_condition(context):
         yield replace_node(context, f"{context.text} != null")
     elif failure.actual.is_map:
@@ -215,7 +215,7 @@ def _other_list(context: NodeContext) -> Fix | None:
     return None
 
 
-def _as_list(context: NodeContext) -> Iterator[Fix | None]:
+def _as_list(context: NodeContext, expected: Type) -> Iterator[Fix | None]:
     """Yields the fixes for a map or a single value where a list is expected."""
     value = context.value()
     match context.node:
@@ -227,7 +227,7 @@ def _as_list(context: NodeContext) -> Iterator[Fix | None]:
         yield replace_node(context, f"keys({context.text})")
         yield guess(replace_node(context, f"values({context.text})"), "searches the values")
         return
-    if value.is_map and not is_one_object(value):
+    if _serves_as_map(context):
         # Convert a map to the list of its values, as in `values(var.subnets)`.
         # Only a block's instances have one reading. For `join(",", var.tags)`, the keys may be meant as well.
         fixes = list_fixes(context, context.expression, steps="")
@@ -245,9 +245,11 @@ def _as_list(context: NodeContext) -> Iterator[Fix | None]:
     fallbacks = _fallbacks(context)
     if any(fallback.is_sequence for fallback in fallbacks):
         return  # Brackets around `try(var.group, ["sg-0"])` would nest the fallback.
-    # Use `[*]` if the value's default or fallback is null, as in `try(var.group, null)`.
-    # `[*]` turns null into `[]`, whereas brackets would give `[null]`.
-    if value.null is Nullness.DEFAULT or any(fallback.is_null for fallback in fallbacks):
+    if code := _list_instead_of_one(context, expected):
+        fix = replace_node(context, code)
+    elif value.null is Nullness.DEFAULT or any(fallback.is_null for fallback in fallbacks):
+        # Use `[*]` if the value's default or fallback is null, as in `try(var.group, null)`.
+        # `[*]` turns null into `[]`, whereas brackets would give `[null]`.
         fix = replace_node(context, f"{before_splat(context.expression, context.source_text)}[*]")
     else:
         fix = replace_node(context, f"[{context.text}]")
@@ -260,6 +262,42 @@ def _as_list(context: NodeContext) -> Iterator[Fix | None]:
             # For other consumers, wrapping is only a guess.
             # In `contains("a", x)`, the real mistake is that the arguments are swapped.
             yield guess(fix, "a list of one")
+
+
+def _serves_as_map(context: NodeContext) -> bool:
+    """Returns whether a node's value is a map, and not one object with fixed attributes."""
+    # Judge a call to `one` by the elements of its argument, because an object that may be null looks like a map.
+    # For example, `one(aws_instance.web[*])` is one resource, so `values` would list that resource's attributes.
+    argument = _argument_of_one(context)
+    value = argument.value().each if argument else context.value()
+    return value.is_map and not is_one_object(value)
+
+
+def _list_instead_of_one(context: NodeContext, expected: Type) -> str | None:
+    """Returns the list to write instead of a call to `one`, or a local with that value. None for any other node.
+
+    Brackets would be wrong, because `one` gives null for an empty list.
+    For example, `[one(x[*].id)]` is `[null]` while `x` is switched off, whereas `x[*].id` is `[]`.
+    """
+    argument = _argument_of_one(context)
+    if argument is None:
+        return None
+    if not context.contains(argument):
+        # Leave a local's definition alone, because other readers may need the single value.
+        # Write `local.id[*]` instead, which turns null into `[]`.
+        return f"{context.text}[*]"
+    if argument.value().type.kind is Kind.SET and Kind.SET not in expected.kinds:
+        return f"tolist({current_syntax(argument)})"  # For example, `concat` refuses a set.
+    return current_syntax(argument)
+
+
+def _argument_of_one(context: NodeContext) -> NodeContext | None:
+    """Returns the `x` of `one(x)`, or None for any other node. Locals are followed."""
+    source = through_locals(context)
+    match source.node:
+        case Call(name="one", arguments=(argument,), expand=False):
+            return source.inside(argument)
+    return None
 
 
 def _fallbacks(context: NodeContext) -> list[Value]:
@@ -438,15 +476,15 @@ def _same_shape_fixes(conditional: NodeContext, many: NodeContext, single: NodeC
         yield from one_value_fixes(many)
         yield first_element(many, many.placed.text_of(splat.site.source), splat.each_code)
 
-    in_brackets = with_result(single, f"[{single.text}]")
+    as_list = with_result(single, _list_instead_of_one(single, many.value().type) or f"[{single.text}]")
     if many.value().length != 0:
-        yield guess(in_brackets, "both as lists")
-    elif single.value().is_map and not is_one_object(single.value()):
+        yield guess(as_list, "both as lists")
+    elif _serves_as_map(single):
         # The fallback for a map must be an empty map: `on ? var.map : []` becomes `on ? var.map : {}`.
         yield with_result(many, "{}")
     else:
         # A single value next to `[]` lacks its brackets: `on ? var.rule : []` becomes `on ? [var.rule] : []`.
-        yield in_brackets
+        yield as_list
 
 
 def _outer_results(result: NodeContext) -> Iterator[Value]:

@@ -66,4 +66,6 @@ locals {
   disks   = tolist([{ disk = { size = 1 } }, { disk = false ? { size = 2 } : null }])
   off     = terraform_data.off
   ports   = { web = { port = 80 }, tls = { port = 443 } }
+
+  off_input = one(terraform_data.off[*].input)
 }

@@ -371,3 +371,47 @@ locals { a = var.on ? [["load", "mean", { unit = "s" }], ["peak", { unit = "s" }
 
 locals { a = var.on ? [] : ["a", 1, { unit = "s" }] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: In the second result, element `[2]` differs in type from the earlier ones
+
+### Where a list is needed, the advice for `one` is its argument
+resource "aws_instance" "this" { security_groups = one(terraform_data.maybe[*].id) }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `security_groups` takes a set, not a string
+#> update: Use `terraform_data.maybe[*].id`
+
+resource "aws_instance" "this" { security_groups = one(var.zones) }
+#>                                                 ^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#> update: Use `var.zones`
+
+locals { a = join(",", one(terraform_data.maybe[*].id)) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a list, not a string
+#> guess: Use `terraform_data.maybe[*].id` (a list of one)
+
+resource "aws_instance" "spare" { count = var.on ? 1 : 0 }
+locals { a = concat(one(aws_instance.spare[*]), aws_instance.web) }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not an object
+#> update: Use `aws_instance.spare[*]`
+
+resource "aws_instance" "spare" { count = var.on ? 1 : 0 }
+locals { a = var.size > 1 ? one(aws_instance.spare[*]) : [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: One result is an object, the other a list
+#> manual: Use `var.size > 1 ? aws_instance.spare[*] : []`
+
+### A local that holds the result of `one` gets a splat, and keeps its definition
+locals { id = one(terraform_data.maybe[*].id) }
+resource "aws_instance" "this" { security_groups = local.id }
+#>                                                 ^^^^^^^^ warning type-mismatch: `security_groups` takes a set, not a string
+#> update: Use `local.id[*]`
+
+locals { id = one(terraform_data.one[*].id) }
+locals { a = var.on ? local.id : [] }
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a string, the other a list
+#> manual: Use `var.on ? local.id[*] : []`
+
+### Near misses: `one` gives a map, or something else is made of its result
+variable "labels" { type = list(map(string)) }
+locals { a = concat(one(var.labels), var.names) }
+#>                  ^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a map
+#> manual: Use `values(one(var.labels))`
+
+locals { a = concat(one(var.hosts).name, var.names) }
+#>                  ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `[one(var.hosts).name]`
