@@ -3,6 +3,7 @@
 import json
 import os
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -289,7 +290,7 @@ def test_a_linked_file_has_one_finding_although_its_modules_have_different_envir
     splat_ls.write({"one/main.tf": VARIABLES + 'output "a" { value = var.zones.*.name }\n'})
     splat_ls.write({"one/dev.tfvars": app_without(), "two/prod.tfvars": app_without()})
     splat_ls.write({"one/versions.tf": "terraform {}\n"})  # Without code of its own, `one` would be skipped.
-    os.symlink("../one/main.tf", "two/main.tf")
+    os.symlink(Path("../one/main.tf"), "two/main.tf")
     assert splat_ls("check --select legacy-splat --statistics").out.startswith("1  legacy-splat\n")
 
 

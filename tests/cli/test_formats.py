@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import sys
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -193,7 +194,7 @@ def test_a_finding_links_to_the_page_on_its_subject(splat_ls):
 def linked(splat_ls):
     """Makes dev/x.tf a link to a file with a finding."""
     splat_ls.write({"shared/x.txt": "locals { a = [].*.id }\n", "dev/main.tf": ""})
-    (splat_ls.folder / "dev/x.tf").symlink_to("../shared/x.txt")
+    (splat_ls.folder / "dev/x.tf").symlink_to(Path("../shared/x.txt"))
     return splat_ls
 
 

@@ -21,7 +21,7 @@ def outside():
 
 @pytest.mark.parametrize("option", ["", "--strict", "--exit-zero"])
 def test_a_link_to_a_missing_file_is_an_error(splat_ls, option):
-    Path("old.json").symlink_to("outside/new.json")
+    Path("old.json").symlink_to(Path("outside/new.json"))
     ran = splat_ls(f"check --baseline old.json {option}")
     assert ran.status == 2
     assert "old.json is a link to a missing file. To create that file, add --update-baseline." in ran.err
@@ -30,7 +30,7 @@ def test_a_link_to_a_missing_file_is_an_error(splat_ls, option):
 
 @pytest.mark.parametrize("target", ["outside/new.json", "outside/shared.json"])
 def test_a_shared_baseline_is_written_on_request(splat_ls, target):
-    Path("old.json").symlink_to(target)
+    Path("old.json").symlink_to(Path(target))
     assert splat_ls("check --baseline old.json --update-baseline").status == 0
     assert "legacy-splat" in splat_ls.read(target)
     assert splat_ls("check --strict --baseline old.json").out == "No new findings in 1 file.\n"
@@ -89,6 +89,6 @@ def test_a_baseline_of_a_newer_version_is_named_as_such(splat_ls):
 )
 def test_a_damaged_shared_baseline_is_replaced(splat_ls, text):
     splat_ls.write({"outside/shared.json": text})
-    Path("old.json").symlink_to("outside/shared.json")
+    Path("old.json").symlink_to(Path("outside/shared.json"))
     assert splat_ls("check --baseline old.json --update-baseline").status == 0
     assert "legacy-splat" in splat_ls.read("outside/shared.json")

@@ -69,7 +69,7 @@ def test_the_summary_names_a_skipped_folder_that_only_shares_some_of_its_values(
 def test_the_summary_names_nothing_if_the_values_are_a_link_to_checked_ones(splat_ls, values):
     splat_ls.write({"dev/main.tf": ZONES})
     link_from_prod(splat_ls, "dev/main.tf")
-    (splat_ls.folder / "dev" / values).symlink_to("../prod/two.auto.tfvars")
+    (splat_ls.folder / "dev" / values).symlink_to(Path("../prod/two.auto.tfvars"))
     assert splat_ls("check").out == "No findings in 2 files.\n"
 
 
@@ -171,7 +171,7 @@ def test_a_finding_with_two_uses_is_reported_once_if_a_third_module_is_not_check
     splat_ls.write({"a/outputs.tf": outputs, "a/main.tf": switch + MAP, "b/main.tf": switch + LIST, "c/main.tf": ""})
     subprocess.run(["git", "init", "-q"], check=True)
     for name in "bc":
-        (splat_ls.folder / name / "outputs.tf").symlink_to("../a/outputs.tf")
+        (splat_ls.folder / name / "outputs.tf").symlink_to(Path("../a/outputs.tf"))
     assert splat_ls("check a b --format concise").out.count("[fails-by-default]") == 1
 
 

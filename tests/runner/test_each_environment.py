@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -270,17 +271,17 @@ def test_tfvars_are_found_in_a_repository_unless_git_ignores_them(splat_ls):
 
 def test_tfvars_beside_shared_declarations_have_no_module(splat_ls):
     splat_ls.write({"app/main.tf": "", "envs/variables.tf": 'variable "on" {}', "envs/a.tfvars": ON})
-    (splat_ls.folder / "app/variables.tf").symlink_to("../envs/variables.tf")
+    (splat_ls.folder / "app/variables.tf").symlink_to(Path("../envs/variables.tf"))
     assert "1 tfvars file belongs to no module" in splat_ls("check").out
     assert "no module" not in splat_ls("check --var-file envs/a.tfvars").out
-    (splat_ls.folder / "app/a.tfvars").symlink_to("../envs/a.tfvars")
+    (splat_ls.folder / "app/a.tfvars").symlink_to(Path("../envs/a.tfvars"))
     assert "no module" not in splat_ls("check").out
 
 
 def test_a_link_gives_tfvars_a_module(splat_ls):
     splat_ls.write({"app/main.tf": 'variable "on" {}', "envs/a.tfvars": ON})
     assert "--var-file" in splat_ls("check envs").err
-    (splat_ls.folder / "app/terraform.tfvars").symlink_to("../envs/a.tfvars")
+    (splat_ls.folder / "app/terraform.tfvars").symlink_to(Path("../envs/a.tfvars"))
     assert splat_ls("check envs").out == splat_ls("check").out == "No findings in 1 file.\n"
 
 

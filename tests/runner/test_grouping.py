@@ -3,6 +3,7 @@
 import json
 import os
 import random
+from pathlib import Path
 
 import pytest
 
@@ -177,6 +178,6 @@ def test_an_entry_of_a_linked_file_counts_in_each_module(splat_ls):
         splat_ls.write({f"{module}/main.tf": DECLARATIONS + output("b", USES["flatten"][1])})
     entry = {"path": "one/a.tf", "code": "missing-splat", "text": line.strip(), "count": 1}
     splat_ls.write({"one/a.tf": line, "old.json": json.dumps({"version": 1, "findings": [entry]})})
-    os.symlink("../one/a.tf", "two/a.tf")
+    os.symlink(Path("../one/a.tf"), "two/a.tf")
     assert found(splat_ls) != []
     assert found(splat_ls, "--baseline old.json") == []

@@ -3,11 +3,14 @@
 import json
 import os
 import subprocess
+import sys
 
 import pytest
 
 from tests.support.engine import binary
 from tests.support.tfvars_findings import MODULE, QUEUES, findings, underlined
+
+needs_dev_fd = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no /dev/fd.")
 
 DROPPED = "`var.queues[…]` has no such attribute, so it's ignored"
 TYPO = "queues = { mail = { size = 1, encryptd = true } }\n"
@@ -97,6 +100,7 @@ def test_nothing_of_the_file_is_quoted(splat_ls):
     assert splat_ls.read("prod.tfvars") == secret
 
 
+@needs_dev_fd
 def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
     splat_ls.write({"main.tf": MODULE})
     reader, writer = os.pipe()
@@ -107,6 +111,7 @@ def test_the_finding_for_a_pipe_is_at_the_type(splat_ls):
     assert found == [("type", "With the piped file, `var.queues[…].readers` takes a list, not a string")]
 
 
+@needs_dev_fd
 @pytest.mark.parametrize(
     ("values", "words"), [(b"v = { sise = 1 }", ": use `size`"), (b"v = null", "With the piped file, this fails")]
 )

@@ -2,11 +2,11 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
 from tests.support.editor import Editor
+from tests.support.folders import with_lowercase_drive
 
 
 @pytest.fixture(autouse=True)
@@ -18,8 +18,7 @@ def no_errors(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
 
 @pytest.fixture
 def tmp_path(tmp_path):
-    """Spells Windows' drive letter in lowercase, as the server and VS Code do in URIs."""
-    return Path(tmp_path.anchor.lower(), *tmp_path.parts[1:])
+    return with_lowercase_drive(tmp_path)
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.editor import Editor
 from tests.support.findings import check, codes
-from tests.support.folders import write
+from tests.support.folders import with_lowercase_drive, write
 from tests.support.terraform import json_values
 
 VARIABLES = """\
@@ -146,7 +146,7 @@ def test_the_legacy_spelling_is_reported_unless_the_old_finding_was_hidden(comme
 )
 def test_the_server_follows_the_readers_in_another_file(tmp_path, old, new):
     write(tmp_path, {"variables.tf": VARIABLES, "locals.tf": local()})
-    editor = Editor(tmp_path)
+    editor = Editor(with_lowercase_drive(tmp_path))
     file = editor.open("main.tf", block() + "# outputs\n")
     assert editor.codes("locals.tf") == []
     file.replace(old, new)

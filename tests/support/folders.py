@@ -20,6 +20,11 @@ def write(root: Path, files: Mapping[str, str]) -> None:
         path.write_bytes(text.encode())
 
 
+def with_lowercase_drive(path: Path) -> Path:
+    """Spells Windows' drive letter in lowercase, as the server and VS Code do in URIs."""
+    return Path(path.anchor.lower(), *path.parts[1:])
+
+
 def git(folder: Path, line: str) -> None:
     subprocess.run(["git", *shlex.split(line)], cwd=folder, check=True, capture_output=True)
 

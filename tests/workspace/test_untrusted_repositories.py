@@ -7,6 +7,7 @@ Each version of Git needs different guards, so `.ci/run` repeats these tests wit
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -206,6 +207,7 @@ exec '{shutil.which("git")}' "${{@/fetch.parallel=-1/fetch.parallel=1}}"
     assert not mark.exists()
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Git for Windows finds its own `false` before any on the PATH.")
 def test_the_monitor_is_not_replaced_by_a_program_called_false(splat_ls, tmp_path, mark, monkeypatch):
     commit(tmp_path / "top", MODULE)
     write_program(tmp_path / "bin/false")

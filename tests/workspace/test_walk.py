@@ -136,6 +136,7 @@ def test_no_submodule_is_searched_unless_git_reads_it(repository: Path, text: st
     assert walked(repository) == ["a.tf"]
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no named pipes in folders.")
 def test_a_pipe_called_gitmodules_is_not_read(repository: Path) -> None:
     write(repository, {"a.tf": ""})
     os.mkfifo(repository / ".gitmodules")

@@ -3,6 +3,7 @@
 import json
 import random
 import re
+from pathlib import Path
 
 import pytest
 
@@ -209,7 +210,7 @@ def test_environments_that_fail_at_different_entries_share_a_message(splat_ls):
 
 def test_a_linked_file_has_one_finding_for_different_entries(splat_ls):
     splat_ls.write({f"{key}/hosts.tf": with_default("", "ab", spoiled=key) for key in "ab"} | {"a/main.tf": FORMS[1]})
-    (splat_ls.folder / "b/main.tf").symlink_to("../a/main.tf")
+    (splat_ls.folder / "b/main.tf").symlink_to(Path("../a/main.tf"))
     (finding,) = json.loads(splat_ls("check --format json").out)
     assert finding["message"].endswith('(in `var.hosts["a"]`)')
 
