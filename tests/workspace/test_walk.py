@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -75,6 +76,32 @@ def test_files_that_git_ignores(repository: Path, ignore_files: dict[str, str], 
     write(repository, dict.fromkeys(FILES, "") | ignore_files)
     assert set(walked(repository)) == {*FILES} - ignored
     assert {*walked(repository, with_ignored=True)} == {*FILES}
+
+
+EXPANDING_GIT = """#!/bin/sh
+IFS=
+for argument; do
+  shift
+  case $argument in
+    */) set -- "$@" "$argument" ;;
+    *) set -- "$@" $argument ;;
+  esac
+done
+exec "$REAL_GIT" "$@"
+"""
+"""Like older versions of Git for Windows, this script replaces `*.tf` with the matching files in the current folder."""
+
+
+def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write(repository, {"a.tf": "", "a.tofu": "", "m/b.tf": "", "m/b.tofu": "", "m/c.local.tf": ""})
+    programs = repository.with_name("bin")
+    write(programs, {"git": EXPANDING_GIT})
+    (programs / "git").chmod(0o755)
+    monkeypatch.setenv("REAL_GIT", shutil.which("git"))
+    monkeypatch.setenv("PATH", str(programs), prepend=os.pathsep)
+    monkeypatch.chdir(repository)
+    # Only Git knows the global ignore file, so the absence of c.local.tf shows that Git has answered.
+    assert walked(repository) == ["a.tf", "a.tofu", "m/b.tf", "m/b.tofu"]
 
 
 def test_tracked_files_are_never_ignored(repository: Path) -> None:
