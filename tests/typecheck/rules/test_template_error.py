@@ -127,6 +127,12 @@ def test_what_may_be_read_in_a_repository(splat_ls, monkeypatch, has_git):
     assert read_paths(splat_ls, allowed + refused) == allowed
 
 
+@pytest.mark.parametrize("name", ["terraform.TFSTATE", "a.TfState.backup", "prod.TFVARS", "prod.tfvars.JSON"])
+def test_state_and_tfvars_are_not_read_in_any_letter_case(splat_ls, name):
+    splat_ls.write({f"repo/m/{name}": "${a}", "repo/m/a.TFTPL": "${a}"})
+    assert read_paths(splat_ls, [name, "a.TFTPL"]) == ["a.TFTPL"]
+
+
 def test_without_a_repository_only_files_below_the_module_are_read(splat_ls):
     splat_ls.write({"repo/m/files/a": "${a}", "repo/up": "${a}"})
     assert read_paths(splat_ls, ["files/a", "../up"]) == ["files/a"]
