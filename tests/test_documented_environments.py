@@ -15,7 +15,7 @@ pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="The recipe is f
 
 PAGE = (Path(__file__).parents[1] / "docs" / "ci.md").read_text("utf-8")
 (SECTION,) = [section for section in PAGE.split("\n## ") if section.startswith("Checking dev and prod")]
-RECORD, JOB, OTHER_MODULES = map(dedent, re.findall(r"```sh\n(.*?)```", SECTION, re.DOTALL))
+RECORD, JOB, OTHER_MODULES, SECOND_ROOT = map(dedent, re.findall(r"```sh\n(.*?)```", SECTION, re.DOTALL))
 
 # Each plan needs common.tfvars, because `regions` has too few elements by default.
 # dev has too few `zones`, and its baseline accepts that.
@@ -79,6 +79,40 @@ def test_a_failure_in_dev_alone_fails_the_job(options):
     assert job.returncode == 1
     assert "With dev.tfvars, `var.regions` has no `[1]`" in dev
     assert "No new findings" in prod
+
+
+@each_shell
+def test_a_missing_baseline_fails_the_job(options):
+    # Without `--strict`, the job would create the baseline, which accepts every finding from then on.
+    Path("baseline-prod.json").unlink()
+    assert run(JOB, options).returncode == 1
+    assert not Path("baseline-prod.json").exists()
+
+
+def test_a_repaired_mistake_in_tfvars_is_no_longer_accepted_after_an_update():
+    write(Path(), {"app/disk.tf": 'variable "disk" { type = object({ size = optional(number) }) }\n'})
+    prod = Path("vars/prod.tfvars")
+    with_typo = prod.read_text() + "disk = { sise = 1 }\n"
+    for text in (with_typo, with_typo.replace("sise", "size")):
+        prod.write_text(text)
+        run(RECORD)
+        assert run(JOB).returncode == 0
+    prod.write_text(with_typo)
+    job = run(JOB)
+    assert job.returncode == 1
+    assert "ignored-attribute" in job.stdout
+
+
+def test_a_second_root_module_is_checked_with_its_own_environments():
+    # Only `app`'s values in dev, and the module's own values in test, have too few `zones`.
+    bootstrap = 'variable "zones" { type = list(string) }\noutput "second_zone" { value = var.zones[1] }\n'
+    write(Path(), {"app/bootstrap/main.tf": bootstrap, "app/bootstrap/test.tfvars": 'zones = ["a"]\n'})
+    assert "With dev.tfvars" in run(JOB).stdout
+    (option,) = re.findall(r"add `(--extend-exclude .+?)`", SECTION)
+    assert run(JOB.replace("--strict", f"--strict {option}")).returncode == 0
+    step = run(SECOND_ROOT)
+    assert step.returncode == 1
+    assert "With test.tfvars, `var.zones` has no `[1]`" in step.stdout
 
 
 def test_the_separate_step_only_checks_the_other_modules():
