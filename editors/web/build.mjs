@@ -4,6 +4,8 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } f
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import { loadPyodide } from "pyodide";
+import { npmNotices, pythonNotices, writeNotices } from "../notices.mjs";
+import { embeddedNotices } from "./embedded.mjs";
 
 const pip = ["-m", "pip", "--quiet", "--disable-pip-version-check"];
 const wheel = ["wheel", "--no-deps", "--wheel-dir", "dist/wheels", "--requirement", "requirements.txt", "../.."];
@@ -34,9 +36,9 @@ function examples() {
   });
 }
 
-const options = { bundle: true, format: "esm", minify: true, target: "es2022", external: ["node:*", "ws"], logLevel: "info" };
-await build({ ...options, entryPoints: { server: "src/node.ts" }, outdir: "dist/node", outExtension: { ".js": ".mjs" }, platform: "node" });
-await build({
+const options = { bundle: true, format: "esm", minify: true, metafile: true, target: "es2022", external: ["node:*", "ws"], logLevel: "info" };
+const node = await build({ ...options, entryPoints: { server: "src/node.ts" }, outdir: "dist/node", outExtension: { ".js": ".mjs" }, platform: "node" });
+const playground = await build({
   ...options,
   entryPoints: ["src/page.ts", "src/worker.ts", "src/style.css"],
   outdir: "dist/playground",
@@ -50,3 +52,7 @@ writeFileSync("dist/playground/python/snapshot.gz", gzipSync(snapshot));
 for (const file of ["index.html", "icon.svg"]) {
   cpSync(`src/${file}`, `dist/playground/${file}`);
 }
+
+const inSnapshot = [...pythonNotices("dist/libraries"), ...embeddedNotices(info)];
+writeNotices("dist/node", [...npmNotices(node), ...inSnapshot]);
+writeNotices("dist/playground", [...npmNotices(playground), ...inSnapshot]);

@@ -8,8 +8,10 @@ import { after, test } from "node:test";
 
 // The installer runs in a copy, because it replaces the last build.
 const source = path.join(import.meta.dirname, "../../editors/vscode");
-const copy = mkdtempSync(path.join(tmpdir(), "splat-ls-extension-"));
-after(() => rmSync(copy, { recursive: true }));
+const editors = mkdtempSync(path.join(tmpdir(), "splat-ls-editors-"));
+after(() => rmSync(editors, { recursive: true }));
+const copy = path.join(editors, "vscode");
+cpSync(path.join(source, "../notices.mjs"), path.join(editors, "notices.mjs"));
 cpSync(source, copy, { recursive: true, filter: (file) => !["node_modules", "node", "server"].includes(path.basename(file)) });
 symlinkSync(path.join(source, "node_modules"), path.join(copy, "node_modules"));
 

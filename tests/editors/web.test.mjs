@@ -63,6 +63,16 @@ test("the page opens on a splat, with its value", async () => {
   await page.locator(".explained", { hasText: "local.hosts[*].id" }).waitFor();
 });
 
+test("the page links to the licenses of its libraries, its fonts and Python", async () => {
+  const link = await page.getByRole("link", { name: "Third-party licenses" }).getAttribute("href");
+  const notices = await openPage(link);
+  const text = await notices.locator("body").innerText();
+  await notices.close();
+  for (const words of ["Marijn Haverbeke", "SIL Open Font License", "Erez Shinan", "\npyodide ", "\nCPython "]) {
+    assert.ok(text.includes(words), words);
+  }
+});
+
 test("a finding is explained, and a click applies a fix", async () => {
   await page.getByLabel("Examples").selectOption("Get all ids with for_each");
   await page.locator("#here", { hasText: "aws_subnet.private uses for_each, so it's a map, not a list" }).waitFor();
