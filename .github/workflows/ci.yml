@@ -62,8 +62,6 @@ jobs:
       - run: apt-get update && apt-get install --yes python3-venv
       - run: python3 -m venv .venv && .venv/bin/pip install .
       - run: PYTHON="$PWD/.venv/bin/python" tests/editors/run.sh
-      - uses: actions/upload-artifact@v6 # The full extension, which also runs without Python.
-        with: { name: vscode-extension, path: editors/vscode/splat-ls.vsix, if-no-files-found: error }
 
   action:
     strategy: { matrix: { os: [ubuntu-latest, windows-latest, macos-latest] } }
