@@ -4,6 +4,10 @@
 // If a library ships no text, its notice names the `license` instead, and `textUrl` links to the text.
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 
+export const MPL = { license: "Mozilla Public License 2.0", textUrl: "https://www.mozilla.org/MPL/2.0/" };
+/** The notice for splat_ls/terraform/schemas/providers, which every server includes. */
+export const PROVIDER_TABLES = { title: "Provider tables, made from the bindings of CDK Terrain and CDKTF", source: "https://github.com/cdktn-io", ...MPL };
+
 const LICENSE_FILE = /^(licen[cs]e|copying|notice|third.?party)/i;
 /** Matches the package's folder in a path such as `node_modules/a/node_modules/@scope/b/index.js`. */
 const PACKAGE_FOLDER = /^.*node_modules\/(@[^/]+\/)?[^/]+/;

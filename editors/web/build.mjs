@@ -4,8 +4,8 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } f
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import { loadPyodide } from "pyodide";
-import { npmNotices, pythonNotices, writeNotices } from "../notices.mjs";
-import { embeddedNotices } from "./embedded.mjs";
+import { PROVIDER_TABLES, npmNotices, pythonNotices, writeNotices } from "../notices.mjs";
+import { pyodideNotices } from "./pyodide-notices.mjs";
 
 const pip = ["-m", "pip", "--quiet", "--disable-pip-version-check"];
 const wheel = ["wheel", "--no-deps", "--wheel-dir", "dist/wheels", "--requirement", "requirements.txt", "../.."];
@@ -53,6 +53,6 @@ for (const file of ["index.html", "icon.svg"]) {
   cpSync(`src/${file}`, `dist/playground/${file}`);
 }
 
-const inSnapshot = [...pythonNotices("dist/libraries"), ...embeddedNotices(info)];
+const inSnapshot = [...pythonNotices("dist/libraries"), PROVIDER_TABLES, ...pyodideNotices(info)];
 writeNotices("dist/node", [...npmNotices(node), ...inSnapshot]);
 writeNotices("dist/playground", [...npmNotices(playground), ...inSnapshot]);

@@ -120,6 +120,7 @@ def test_the_server_in_the_extension_works(tmp_path):
         ("extension", "vscode-languageclient", "Copyright (c) Microsoft Corporation"),
         ("extension", "minimatch", "Blue Oak Model License"),  # Only a dependency of a dependency.
         ("extension", "tomli", "Permission is hereby granted"),
+        ("extension", "Provider", "Mozilla Public License"),
         ("extension/node", "lark", "Erez Shinan"),
         ("extension/node", "pyodide", "https://github.com/pyodide/pyodide/tree/"),
         ("extension/node", "CPython", "Python Software Foundation License"),
