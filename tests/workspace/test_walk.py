@@ -94,6 +94,7 @@ exec "$REAL_GIT" "$@"
 
 def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     write(repository, {"a.tf": "", "a.tofu": "", "m/b.tf": "", "m/b.tofu": "", "m/c.local.tf": ""})
+    # On Windows, the script isn't found, because its name has no extension. The real Git answers there.
     programs = repository.with_name("bin")
     write(programs, {"git": EXPANDING_GIT})
     (programs / "git").chmod(0o755)
