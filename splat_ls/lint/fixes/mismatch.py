@@ -274,8 +274,9 @@ def _serves_as_map(context: NodeContext) -> bool:
 
 
 def _list_instead_of_one(context: NodeContext, expected: Type) -> str | None:
-    """Returns the list to write instead of a call to `one`, or a local with that value. None for any other node.
+    """Returns the list that replaces a call to `one`, or that replaces a reference to a local with such a call.
 
+    Returns None for any other node.
     Brackets would be wrong, because `one` gives null for an empty list.
     For example, `[one(x[*].id)]` is `[null]` while `x` is switched off, whereas `x[*].id` is `[]`.
     """
