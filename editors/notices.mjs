@@ -42,7 +42,9 @@ export function writeNotices(folder, notices) {
     return `${title}\nSource: ${source}\n\n${text || `License: ${license}\nText: ${textUrl}`}`;
   });
   const introduction = "splat-ls includes the following software, which has its own licenses.";
-  writeFileSync(`${folder}/ThirdPartyNotices.txt`, `${[introduction, ...sections].join(`\n\n${"=".repeat(80)}\n`)}\n`);
+  const contents = [introduction, ...sections].join(`\n\n${"=".repeat(80)}\n`);
+  // Start with a byte order mark, because a web host may not declare UTF-8. A browser would then garble `©`.
+  writeFileSync(`${folder}/ThirdPartyNotices.txt`, `\uFEFF${contents}\n`);
 }
 
 function notice(title, source, license, text) {

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import { loadPyodide } from "pyodide";
 import { PROVIDER_TABLES, npmNotices, pythonNotices, writeNotices } from "../notices.mjs";
-import { pyodideNotices } from "./pyodide-notices.mjs";
+import { pyodideNotices } from "./pyodideNotices.mjs";
 
 const pip = ["-m", "pip", "--quiet", "--disable-pip-version-check"];
 const wheel = ["wheel", "--no-deps", "--wheel-dir", "dist/wheels", "--requirement", "requirements.txt", "../.."];

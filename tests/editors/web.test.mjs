@@ -68,7 +68,7 @@ test("the page links to the licenses of its libraries, its fonts and Python", as
   const notices = await openPage(link);
   const text = await notices.locator("body").innerText();
   await notices.close();
-  for (const words of ["Marijn Haverbeke", "SIL Open Font License", "Erez Shinan", "\npyodide ", "\nCPython "]) {
+  for (const words of ["Marijn Haverbeke", "SIL Open Font License", "Copyright © 2017 Erez Shinan", "\npyodide ", "\nCPython "]) {
     assert.ok(text.includes(words), words);
   }
 });
