@@ -406,6 +406,12 @@ locals { a = var.on ? local.id : [] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a string, the other a list
 #> manual: Use `var.on ? local.id[*] : []`
 
+### Near miss: `count` needs the length, but a plan doesn't know the length of `local.id[*]`
+resource "aws_security_group" "audit" { count = var.off ? 0 : 1 }
+locals { id = one(aws_security_group.audit[*].id) }
+resource "terraform_data" "rule" { count = length(concat(local.id, ["b"])) }
+#>                                                       ^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+
 ### Near misses: `one` gives a map, or something else is made of its result
 variable "labels" { type = list(map(string)) }
 locals { a = concat(one(var.labels), var.names) }
