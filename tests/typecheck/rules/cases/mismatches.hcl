@@ -418,6 +418,6 @@ locals { a = concat(one(var.labels), var.names) }
 #>                  ^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a map
 #> manual: Use `values(one(var.labels))`
 
-locals { a = concat(one(var.hosts).name, var.names) }
+locals { a = concat(one(var.teams).name, var.names) }
 #>                  ^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
-#> update: Use `[one(var.hosts).name]`
+#> update: Use `[one(var.teams).name]`
