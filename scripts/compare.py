@@ -102,7 +102,7 @@ def _compare_baseline(old_tree: Path, folder: Path) -> int:
     """Prints the findings that come back although the commit's baseline has accepted their line."""
     with TemporaryDirectory() as temporary:
         baseline = os.path.join(temporary, "baseline.json")
-        _run(old_tree, folder, *_CHECK, "--baseline", baseline)
+        _run(old_tree, folder, *_CHECK, "--baseline", baseline, "--update-baseline")
         shown = _run(WORKING_TREE, folder, *_CHECK, "--baseline", baseline).findings
     accepted_lines = {_line_of(finding) for finding in _run(old_tree, folder, *_CHECK).findings}
     returned = [finding for finding in shown if _line_of(finding) in accepted_lines]

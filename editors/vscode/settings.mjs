@@ -7,8 +7,7 @@ const env = { ...process.env, PATH: `${path.resolve("../../.venv/bin")}:${proces
 const rules = JSON.parse(execFileSync("splat-ls", ["rules", "--format", "json"], { env }));
 const extension = JSON.parse(readFileSync("package.json", "utf8"));
 const { configuration } = extension.contributes;
-const isOther = ([key, { deprecationMessage }]) => deprecationMessage || !key.startsWith("splatLs.rules.");
-const others = Object.entries(configuration.properties).filter(isOther);
+const others = Object.entries(configuration.properties).filter(([key]) => !key.startsWith("splatLs.rules."));
 const severities = ["error", "warning", "information", "hint", "off"];
 const groups = Object.entries({
   splat: "All rules about splats. A rule that's listed in settings.json keeps its own setting.",

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.baselines import UPDATE, entries, make_old, new_messages
+from tests.support.baselines import UPDATE, entries, new_messages
 
 CHILD = """variable "on" { default = false }
 variable "create" { default = true }
@@ -34,14 +34,6 @@ def test_a_call_that_starts_to_fail_in_prod_is_new(splat_ls, dev, arguments):
     splat_ls.write({"prod.tfvars": switched_off("on")})
     (message,) = new_messages(splat_ls, arguments)
     assert "prod.tfvars" in message
-
-
-def test_an_old_entry_of_the_child_accepts_every_call(splat_ls):
-    accept(splat_ls, switched_off())
-    make_old(splat_ls)
-    splat_ls.write({"prod.tfvars": switched_off("on")})
-    assert splat_ls("check main.tf").status == 1
-    assert new_messages(splat_ls) == []
 
 
 @pytest.mark.parametrize("still_off", ["on", "create"])

@@ -249,10 +249,7 @@ def test_an_update_keeps_an_environment_that_cannot_be_read(splat_ls, shared):
     assert splat_ls.read("old.json") == before
 
 
-@pytest.mark.parametrize("is_old", [False, True])
-def test_an_update_raises_no_count_in_a_module_with_a_syntax_error(accepted, is_old):
-    if is_old:
-        make_old(accepted)
+def test_an_update_raises_no_count_in_a_module_with_a_syntax_error(accepted):
     accepted.write({"broken.tf": "locals {\n  a = 1 2\n}\n", "prod.tfvars": ONE_ZONE})
     for _ in range(2):
         accepted(UPDATE)

@@ -302,7 +302,7 @@ def test_the_help_explains_every_option_that_has_an_effect():
         if isinstance(each, click.Option)
     ]
     unexplained = {f"{name} {option.opts[0]}" for name, option in options if option.hidden or not option.help}
-    assert unexplained == {"check --fix", "fix --jobs", "serve --clientProcessId"}
+    assert unexplained == {"check --fix", "serve --clientProcessId"}
 
 
 def test_a_damaged_manifest_is_one_warning(splat_ls):

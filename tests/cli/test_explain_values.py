@@ -1,11 +1,5 @@
 """`explain` of values from tfvars files and environments."""
 
-import os
-import subprocess
-import sys
-
-import pytest
-
 MODULE = 'variable "size" { default = 1 }\nvariable "prefix" { default = "" }\n'
 
 
@@ -70,7 +64,7 @@ def test_a_long_value_takes_100_lines(splat_ls):
     assert len(value) == 100
 
 
-def test_the_heading_of_written_values_omits_by_default_in_a_module_with_environments(splat_ls):
+def test_the_heading_of_written_values_says_if_no_environment_sets_them(splat_ls):
     module = """
 variable "stage" {}
 variable "network" { default = "10.0.0.0/16" }
@@ -80,16 +74,4 @@ resource "aws_subnet" "a" {
 }
 """
     splat_ls.write({"main.tf": module, "dev.tfvars": 'stage = "dev"', "prod.tfvars": 'stage = "prod"'})
-    assert "\nAs written in each instance:\n" in splat_ls("explain aws_subnet.a[*].cidr_block").out
-
-
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no pseudo-terminals.")
-def test_only_piped_output_repeats_the_value_of_a_var_file_as_the_default(splat_ls):
-    splat_ls.write({"main.tf": MODULE, "dev.tfvars": "size = 7"})
-    command = "explain --var-file dev.tfvars var.size"
-    assert "Default:  7" in splat_ls(command).out
-    screen, terminal = os.openpty()
-    with open(screen, encoding="utf-8") as shown, open(terminal, "wb") as output:
-        subprocess.run([sys.executable, "-m", "splat_ls", *command.split()], stdout=output, check=True)
-        lines = [shown.readline() for _ in range(3)]
-    assert lines == ["Type:     unknown\n", "Value:    7\n", "From:     dev.tfvars\n"]
+    assert "\nAs written in each instance, by default:\n" in splat_ls("explain aws_subnet.a[*].cidr_block").out

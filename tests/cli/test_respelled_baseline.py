@@ -132,12 +132,3 @@ def test_an_update_replaces_a_respelled_entry(splat_ls):
     splat_ls("fix")
     splat_ls(f"{CHECK} --update-baseline")
     assert re.findall(r'"text": "(.*)", "count": (\d)', splat_ls.read("old.json")) == [("a = var.hosts[*].nmae", "1")]
-
-
-@pytest.mark.parametrize("index", ["2", '"a"'])
-def test_a_fix_may_move_a_finding_to_another_rule(splat_ls, index):
-    main = f'resource "terraform_data" "a" {{ count = 2 }}\noutput "o" {{ value = terraform_data.a.*.id[{index}] }}\n'
-    splat_ls.write({"main.tf": main, "variables.tf": ""})
-    splat_ls(CHECK)
-    splat_ls("fix")
-    assert splat_ls(CHECK).out == PASSES

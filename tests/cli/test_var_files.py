@@ -87,7 +87,7 @@ def test_explain(splat_ls):
     splat_ls.write(FILES)
     splat_ls.write({"off": "on = false"})
     assert splat_ls("explain var.on").out.endswith("Value:    true\nFrom:     env/on.tfvars\n")
-    assert splat_ls("explain var.on --var-file off").out.endswith("Value:    false\nDefault:  false\nFrom:     off\n")
+    assert splat_ls("explain var.on --var-file off").out.endswith("Value:    false\nFrom:     off\n")
 
 
 def test_a_called_module_only_gets_the_values_if_it_is_named(splat_ls):

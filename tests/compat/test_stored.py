@@ -28,6 +28,14 @@ def test_a_baseline_is_updated(splat_ls: CommandLine, name: str) -> None:
     assert splat_ls("check --baseline old.json").status == 0
 
 
+def test_a_baseline_with_expressions_and_environments(splat_ls: CommandLine) -> None:
+    splat_ls.write({f"app/{path.name}": path.read_text("utf-8") for path in (HERE / "with-environments").iterdir()})
+    assert splat_ls("check app").status == 1
+    assert splat_ls("check app --baseline app/baseline.json").status == 0
+    splat_ls.write({"app/prod.tfvars": splat_ls.read("app/dev.tfvars")})
+    assert "not in the baseline for prod.tfvars" in splat_ls("check app --baseline app/baseline.json").out
+
+
 def test_settings(splat_ls: CommandLine) -> None:
     splat_ls.write({".splat-ls.toml": (HERE / "settings.toml").read_text("utf-8")})
     ran = splat_ls("check --format concise")

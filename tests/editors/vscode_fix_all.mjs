@@ -17,7 +17,6 @@ const settings = {
 };
 const keybindings = [
   { key: "f6", command: "splatLs.fixAll" },
-  { key: "f7", command: "splatLs.fixAllInFile" },
   { key: "f8", command: "workbench.action.closeActiveEditor" },
   { key: "f9", command: "splatLs.showOutput" },
   { key: "f10", command: "workbench.action.closePanel" },
@@ -92,11 +91,11 @@ await withWorkbench({ vsix, module, pictures, settings, keybindings }, async (pa
   step("the message without a file");
 
   await openFile();
-  await press("F7");
+  await press("F6");
   await expectText(FIXED);
   await press("Control+Z");
   await expectText(OLD);
-  step("the earlier name of the command, directly after the start, and one Undo");
+  step("the command directly after the start, and one Undo");
 
   await squiggle(page, "info").waitFor();
   await fixWhilePressing("ArrowDown");

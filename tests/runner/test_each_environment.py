@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 
 from splat_ls.terraform.index.environments import MAX_ENVIRONMENTS
-from tests.support.baselines import make_old
 
 SUBNETS = """\
 variable "subnets" { default = { a = { cidr = "10.0.1.0/24" } } }
@@ -139,12 +138,6 @@ def test_an_example_of_a_called_module_brings_nothing_back(splat_ls):
     ignored = SWITCH.replace("[0].id }", "[0].id } # splat-ls: ignore[fails-by-default]")
     splat_ls.write({"main.tf": 'module "m" { source = "./m" }\n', "m/main.tf": ignored, "m/example.tfvars": ON})
     assert messages(splat_ls) == []
-
-    splat_ls.write({"m/main.tf": SWITCH, ".splat-ls.toml": "var-files = []"})
-    splat_ls("check --baseline old.json m")
-    make_old(splat_ls)
-    splat_ls.write({".splat-ls.toml": ""})
-    assert splat_ls("check --baseline old.json").status == 0
 
 
 def test_files_that_fail_for_another_reason_are_named_too(splat_ls):
@@ -354,14 +347,6 @@ def test_a_var_file_replaces_the_environments(splat_ls):
     assert messages(splat_ls, "--var-file envs/dev.tfvars") == [
         "With envs/dev.tfvars, this fails because `var.on` is false"
     ]
-
-
-def test_an_old_baseline_covers_all(splat_ls):
-    splat_ls.write(STAGES)
-    splat_ls("check --baseline old.json")
-    make_old(splat_ls)
-    splat_ls.write({"envs/qa.tfvars": OFF, "envs/dev.tfvars": ON})
-    assert splat_ls("check --baseline old.json").status == 0
 
 
 def test_a_file_that_cannot_be_read_may_set_any_variable(splat_ls):

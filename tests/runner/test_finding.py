@@ -80,44 +80,6 @@ def test_name_that_may_be_unfinished(value, is_unfinished):
     assert (finding.unfinished_name_end == finding.span.end) is is_unfinished
 
 
-@pytest.mark.parametrize(
-    ("value", "other_code"),
-    [
-        ('"a-${var.host.port}"', "splat-in-string"),
-        ('"a-${var.hosts[*].name}"', "type-mismatch"),
-        ("var.host.port", "type-mismatch"),
-        ("terraform_data[*].id", "legacy-splat"),
-        ("var.hosts.*", "map-splat"),
-        ("var.any ? var.host.port : 0", "fails-by-default"),
-        ("terraform_data.three[0].idd", "wrong-instance-key"),
-        ("var.hosts[*].nmae", "splat-in-string"),
-        ("var.hosts[*].nmae", "bracketed-splat"),
-        ("var.hosts[*].nmae", "for-each-list"),
-        ('"a-${terraform_data.keyed[*].id}"', "splat-in-string"),
-        ("terraform_data.*.id[0]", "legacy-splat"),
-        ("flatten([module.remote.ids.*])", "bracketed-splat"),
-        ("terraform_data.keyed.*[0]", "legacy-splat"),
-    ],
-)
-def test_codes_that_it_never_had(value, other_code):
-    """A comment or a baseline entry with a former code would hide the finding."""
-    (finding,) = findings(value)
-    assert other_code not in finding.former_codes
-
-
-@pytest.mark.parametrize(
-    ("value", "other_code"),
-    [("terraform_data.*.id[0]", "legacy-splat-index"), ("terraform_data.off[0].id", "wrong-instance-key")],
-)
-def test_codes_that_it_may_have_had(value, other_code):
-    (finding,) = findings(value)
-    assert other_code in finding.former_codes
-
-
-def test_a_former_code_that_is_off_hides_it():
-    assert findings("terraform_data.*.id", off=["legacy-splat"]) == ()
-
-
 def test_a_null_is_reported_at_the_first_use_whose_rule_is_on():
     value = "[var.disks[*].size, length(var.disks)]"
     assert [finding.code for finding in findings(value)] == ["nullable-list-splat"]

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.baselines import make_old
 from tests.support.engine import SEED
 
 DECLARATIONS = """variable "teams" { type = list(object({ users = list(object({ name = string })) })) }
@@ -71,7 +70,6 @@ def test_a_comment_at_any_use_hides_all(splat_ls, uses, arguments):
 
 
 def test_an_entry_for_the_first_use_alone_hides_the_other_files(splat_ls):
-    """That's what 0.2.0 stored."""
     line = output("a", USES["flatten"][0])
     entry = {"path": "a.tf", "code": "missing-splat", "text": line.strip(), "count": 1}
     splat_ls.write({"main.tf": DECLARATIONS, "a.tf": line, "b.tf": output("b", USES["flatten"][1])})
@@ -81,7 +79,7 @@ def test_an_entry_for_the_first_use_alone_hides_the_other_files(splat_ls):
 
 
 def test_a_later_use_without_an_entry_leaves_its_neighbor_hidden(splat_ls):
-    """0.2.0 only stored the first use, so the second line's entry is for `var.teams.users`."""
+    """The second line's only entry is for `var.teams.users`."""
     lines = [output("a", USES["flatten"][0]), output("b", f"[{USES['flatten'][0]}, var.teams.users]")]
     entries = [{"path": "a.tf", "code": "missing-splat", "text": line.strip(), "count": 1} for line in lines]
     splat_ls.write({"main.tf": DECLARATIONS, "a.tf": "".join(lines)})
@@ -112,13 +110,11 @@ def test_a_cause_in_a_called_module_is_also_reported_once_in_its_caller(splat_ls
     assert found(splat_ls, "prod") == [("prod.tf", 2, "unknown-attribute")]
 
 
-def test_what_hides_a_cause_in_a_called_module_hides_its_uses(splat_ls):
+def test_only_a_comment_at_a_cause_in_a_called_module_hides_its_uses(splat_ls):
     splat_ls.write({"net/net.tf": NET % "", "prod/prod.tf": PROD})
-    assert found(splat_ls, "prod --ignore map-splat") == []
+    assert found(splat_ls, "prod --ignore map-splat") == [("prod.tf", 2, "unknown-attribute")]
     splat_ls("check net --baseline old.json")
     assert found(splat_ls, "prod --baseline old.json") == [("prod.tf", 2, "unknown-attribute")]
-    make_old(splat_ls)
-    assert found(splat_ls, "prod --baseline old.json") == []
     splat_ls.write({"net/net.tf": NET % " # splat-ls: ignore[map-splat]"})
     assert found(splat_ls, "prod") == []
 

@@ -72,18 +72,6 @@ def test_ignore_comments(tmp_path, comment, codes):
     assert [code for code, _, _ in findings(tmp_path, f"{WARNED} # {comment}")] == codes
 
 
-def test_a_baseline_with_an_entry_for_each_star(splat_ls):
-    """Up to 0.8.0, each `.*` had a finding."""
-    entries = [
-        {"path": "main.tf", "code": "legacy-splat-index", "text": "a = (var.hosts.*.nics[0]", "count": 1},
-        {"path": "main.tf", "code": "legacy-splat", "text": ".*.ip)", "count": 1},
-    ]
-    text = HOSTS + "locals {\n  a = (var.hosts.*.nics[0]\n  .*.ip)\n}\n"
-    splat_ls.write({"main.tf": text, "old.json": json.dumps({"version": 1, "findings": entries})})
-    assert splat_ls("check").status == 1
-    assert splat_ls("check --baseline old.json").status == 0
-
-
 def test_fix_respells_all_stars(splat_ls):
     splat_ls.write({"main.tf": HOSTS + "locals { a = var.hosts.*.site[0].*.id }\n"})
     splat_ls("fix")

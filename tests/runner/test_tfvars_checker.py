@@ -165,13 +165,6 @@ def test_a_comment_in_an_excluded_file_gets_no_warning(splat_ls):
     assert "type-mismach" not in ran.err
 
 
-def test_an_old_baseline_entry_at_the_type_accepts_all_misfits(splat_ls):
-    entry = {"path": "main.tf", "code": "type-mismatch", "text": "type = map(object({", "count": 1}
-    baseline = json.dumps({"version": 1, "findings": [entry]})
-    splat_ls.write({"main.tf": MODULE, "a.tfvars": MISFIT, "b.tfvars": MISFIT, "c.tfvars": TYPO, "b.json": baseline})
-    assert underlined(splat_ls, "--baseline b.json") == [("encryptd", DROPPED)]
-
-
 def test_an_accepted_key_does_not_stand_in_for_a_new_typo(splat_ls):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": "queues = { mail = { size = 1, owner = 1 } }"})
     splat_ls("check --baseline b.json")
@@ -197,9 +190,9 @@ def test_a_baseline_follows_the_file(splat_ls):
     assert stored("") == []
 
 
-def test_a_fingerprint_still_writes_the_key_of_a_map_as_a_splat(splat_ls):
+def test_a_fingerprint_writes_the_key_of_a_map_as_a_splat(splat_ls):
     variable = 'variable "teams" { type = map(object({ hosts = list(object({ ip = string, port = number })) })) }\n'
     splat_ls.write({"main.tf": variable, "terraform.tfvars": 'teams = { web = { hosts = [{ ip = "a" }] } }\n'})
     (issue,) = json.loads(splat_ls("check --format gitlab").out)
     assert issue["description"] == "`var.teams[…].hosts[*]` lacks `port`"
-    assert issue["fingerprint"].startswith("9c348dcf40f7")  # As in version 0.9.2.
+    assert issue["fingerprint"].startswith("9c348dcf40f7")

@@ -33,7 +33,7 @@ def test_the_advice_comes_from_the_type_and_is_never_applied(splat_ls, name):
     assert splat_ls.read(name) == text
 
 
-@pytest.mark.parametrize(("line", "left"), [("queues = {", 0), ("mail = {", 0), ("szie = 1", 0), ("readers = []", 1)])
+@pytest.mark.parametrize(("line", "left"), [("queues = {", 0), ("mail = {", 1), ("szie = 1", 0), ("readers = []", 1)])
 def test_comments(splat_ls, line, left):
     text = "queues = {\n  mail = {\n    szie = 1\n    readers = []\n  }\n}\n"
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": text.replace(line, f"{line} # splat-ls: ignore[type-mismatch]")})

@@ -95,20 +95,6 @@ def test_environments_may_choose_the_data_file(splat_ls):
 
 
 @pytest.mark.parametrize(
-    ("splat", "code"), [("local.repos.*.name", "legacy-splat"), ("local.repos.*.name[0]", "legacy-splat-index")]
-)
-def test_a_hidden_legacy_splat_stays_hidden(splat_ls, splat, code):
-    splat_ls.write({"main.tf": module_with(f"{splat} # splat-ls: ignore[{code}]")})
-    assert findings(splat_ls) == []
-
-    splat_ls.write({"main.tf": module_with(splat)})
-    assert [finding["code"] for finding in findings(splat_ls, f"--ignore {code}")] == ["map-splat"]
-    splat_ls("check --ignore map-splat --baseline accepted.json")
-    assert code in splat_ls.read("accepted.json")
-    assert findings(splat_ls, "--baseline accepted.json") == []
-
-
-@pytest.mark.parametrize(
     ("old", "new"),
     [
         ("= local.repos", "= { for r in local.repos : r.name => r }"),

@@ -118,17 +118,12 @@ CALL = {
 IN_BRACKETS = '["terraform_data.web.*.id"]'
 
 
-@pytest.mark.parametrize("options", ["", "--select type-mismatch", "--select typecheck"])
+@pytest.mark.parametrize("options", ["", "--select type-mismatch", "--select typecheck", "--ignore quoted-splat"])
 def test_a_string_in_place_of_a_list_is_not_told_to_add_brackets(splat_ls, options):
     splat_ls.write(CALL)
     printed = splat_ls(f"check {options}").out
     assert "error[type-mismatch]" in printed
     assert IN_BRACKETS not in printed
-
-
-def test_the_string_is_ordinary_text_if_the_rule_is_turned_off(splat_ls):
-    splat_ls.write({**CALL, ".splat-ls.toml": 'rules.quoted-splat = "off"\n'})
-    assert f"help: Use `{IN_BRACKETS}`" in splat_ls("check").out
 
 
 def test_the_hover_does_not_add_brackets_either(tmp_path):

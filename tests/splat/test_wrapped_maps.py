@@ -128,11 +128,8 @@ def test_a_block_that_only_fails_in_a_plan_keeps_the_finding_at_the_local():
     assert text[finding.span.start : finding.span.end] == "var.loose[*]"
 
 
-@pytest.mark.parametrize(
-    ("comment", "expected"), [("", ["legacy-splat"]), (" # splat-ls: ignore[map-splat]", [])], ids=["plain", "ignored"]
-)
-def test_the_legacy_spelling_is_reported_unless_the_old_finding_was_hidden(comment, expected):
-    assert codes(VARIABLES + local(f"var.optional.*{comment}") + block()) == expected
+def test_the_legacy_spelling_is_reported():
+    assert codes(VARIABLES + local("var.optional.*") + block()) == ["legacy-splat"]
 
 
 @pytest.mark.parametrize(

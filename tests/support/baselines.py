@@ -18,6 +18,6 @@ def new_messages(splat_ls, arguments=""):
 
 
 def make_old(splat_ls):
-    """Removes the keys from old.json that version 0.15.2 and older don't write."""
+    """Removes the optional keys from old.json, as in the first baselines of version 1."""
     old = [{key: entry[key] for key in ("path", "code", "text", "count")} for entry in entries(splat_ls)]
     splat_ls.write({"old.json": json.dumps({"version": 1, "findings": old})})

@@ -211,8 +211,8 @@ def _splat_by_type(
 
     # The engine checks the steps against the element type even if the list is empty.
     # This function only does that for the leading attribute steps, so a wrong index only gets a warning.
-    # A certain failure would move a call's finding away from its ignore comment.
-    # It would also let `--unsafe` rewrite `var.hosts[*].name[0]` as `var.hosts[0].name`, which fails for `hosts = []`.
+    # A certain failure would let `--unsafe` rewrite `var.hosts[*].name[0]` as `var.hosts[0].name`.
+    # That code fails for `hosts = []`, whereas the splat gives `[]`.
     element_type = _sure_element_type(source.type)
     attributes = list(takewhile(lambda step: isinstance(step, AttributeStep), steps))
     if element_type and member is None:

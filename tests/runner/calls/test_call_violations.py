@@ -6,8 +6,6 @@ import json
 
 import pytest
 
-from tests.support.baselines import make_old
-
 CALL = 'module "m" {\n  source = "./m"\n  %s\n}\n'
 SWITCH = """\
 variable "on" { default = false }
@@ -99,14 +97,12 @@ def test_an_unknown_count_in_an_installed_module(splat_ls):
 @pytest.mark.parametrize(
     ("child", "code"), [(SWITCH, "fails-by-default"), (TYPO, "unknown-attribute"), (WRAPPER, "fails-by-default")]
 )
-def test_a_comment_or_an_old_entry_in_the_module_hides_the_finding_at_the_call(splat_ls, child, code):
+def test_a_comment_but_no_entry_in_the_module_hides_the_finding_at_the_call(splat_ls, child, code):
     splat_ls.write({"main.tf": CALL % "", "m/main.tf": child % "", "m/m/main.tf": SWITCH.replace("false", "true") % ""})
     assert splat_ls("check main.tf").status == 1
     assert splat_ls(f"check main.tf --ignore {code}").status == 0
     splat_ls("check m --baseline old.json")
     assert splat_ls("check main.tf --baseline old.json").status == 1
-    make_old(splat_ls)
-    assert splat_ls("check main.tf --baseline old.json").status == 0
     for comment in (f" # splat-ls: ignore[{code}]", " # splat-ls: ignore-file"):
         splat_ls.write({"m/main.tf": child % comment})
         assert splat_ls("check").status == 0
@@ -118,32 +114,6 @@ def test_an_ignored_finding_in_the_module_hides_no_other_failure(splat_ls):
     )
     splat_ls.write({"main.tf": CALL % "", "m/main.tf": child})
     assert [code for _, code, _ in found(splat_ls)] == ["fails-by-default"]
-
-
-MOVED = [
-    ('v = { a = { id = "a" } }', "var.v[*].id", "type-mismatch", "map-splat"),
-    ('v = [{ di = "a" }]', "var.v[*].id", "type-mismatch", "unknown-attribute"),
-    ('v = [{ id = "a" }][*].id', "var.v[1]", "fails-by-default", "type-mismatch"),
-    ("v = true ? null : tolist([{ id = 1 }])", "var.v[*].id", "fails-by-default", "nullable-list-splat"),
-]
-
-
-@pytest.mark.parametrize(("argument", "use", "former", "current"), MOVED)
-def test_what_hid_a_finding_under_its_former_code_still_does(splat_ls, argument, use, former, current):
-    child = f'variable "v" {{}}\noutput "o" {{ value = {use} }}\n'
-    splat_ls.write({"main.tf": CALL % f"{argument} # splat-ls: ignore[{former}]", "m/main.tf": child})
-    assert found(splat_ls) == []
-
-    splat_ls.write({"main.tf": CALL % argument, "old.json": json.dumps([["main.tf", former, argument, 0]])})
-    assert [code for _, code, _ in found(splat_ls)] == [current]
-    assert [code for _, code, _ in found(splat_ls, f"--select {current}")] == [current]
-    assert found(splat_ls, "--baseline old.json") == []
-    assert found(splat_ls, f"--ignore {former}") == []
-    splat_ls.write({".splat-ls.toml": f'[rules]\n{former} = "off"\n{current} = "error"\n'})
-    assert found(splat_ls) == []
-    for severity in ("error", "information"):
-        splat_ls.write({".splat-ls.toml": f'[rules]\n{former} = "{severity}"\n'})
-        assert [found_severity for found_severity, _, _ in found(splat_ls)] == [severity]
 
 
 RULES = 'variable "v" { %s }\noutput "o" { value = [for rule in var.v : rule.port] }\n'

@@ -16,8 +16,6 @@ USES = [
 ]
 OLD_USE = 'output "old" { value = terraform_data.a[0].id }'
 ON = 'variable "enabled" { default = false }\n'
-OTHER_BLOCK = ON + 'resource "terraform_data" "b" { count = var.enabled ? 1 : 0 }\n'
-SHARED_LINE = 'output "shared" { value = "${one(terraform_data.a[*].id)}-${terraform_data.b[0].id}" }\n'
 
 
 def baseline(*lines):
@@ -156,42 +154,3 @@ def test_a_finding_stays_at_an_argument_that_fails_without_the_blank(splat_ls, c
     caller = call("name = var.name", f"key = {key}") + ON + BLOCK
     splat_ls.write({"main.tf": caller, "child/main.tf": child})
     assert splat_ls("check --format concise").out.startswith("main.tf:4:")
-
-
-@pytest.mark.parametrize("path", ["main.tf", "old.tf"])
-def test_a_use_does_not_take_the_entry_of_its_neighbor(splat_ls, path):
-    files = {"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE}
-    files[path] = files.get(path, "") + OLD_USE
-    splat_ls.write({**files, "old.json": baseline(("main.tf", SHARED_LINE), (path, OLD_USE))})
-    assert splat_ls("check --baseline old.json").status == 0
-
-
-def test_an_entry_for_an_old_use_does_not_make_the_baseline_look_new(splat_ls):
-    both_uses = f'output "both" {{ value = [{IN_STRING}, terraform_data.a[0].id] }}\n'
-    old = baseline(("main.tf", both_uses), ("main.tf", SHARED_LINE))
-    splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + both_uses + SHARED_LINE, "old.json": old})
-    assert splat_ls("check --baseline old.json").status == 0
-
-
-def test_a_use_that_also_needs_a_second_variable_does_not_take_the_entry_of_its_neighbor(splat_ls):
-    block = BLOCK.replace('var.name != ""', 'var.name != "" || var.stage == "prod"')
-    stage = 'variable "stage" { default = "dev" }\n'
-    splat_ls.write(
-        {"main.tf": block + stage + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))}
-    )
-    (finding,) = json.loads(splat_ls("check --baseline old.json --format json").out)
-    assert finding["message"].startswith("Fails when `var.name` is empty and `var.stage`")
-
-
-def test_a_use_without_an_entry_is_shown_instead_of_its_neighbor(splat_ls):
-    splat_ls.write({"main.tf": BLOCK + OTHER_BLOCK + SHARED_LINE, "old.json": baseline(("main.tf", SHARED_LINE))})
-    finding, _ = splat_ls("check --baseline old.json --format concise").out.split("\n", 1)
-    assert finding.endswith("Fails when `var.name` is empty: `one(terraform_data.a[*].id)` is null")
-
-
-def test_a_neighbor_keeps_its_entry_if_its_first_use_has_none(splat_ls):
-    other_block = BLOCK.replace("name", "label").replace('"a"', '"b"')
-    first_use = 'output "first" { value = "id-${one(terraform_data.b[*].id)}" }\n'
-    old = baseline(("main.tf", OLD_USE), ("main.tf", SHARED_LINE))
-    splat_ls.write({"main.tf": f"{BLOCK}{other_block}{OLD_USE}\n{first_use}{SHARED_LINE}", "old.json": old})
-    assert splat_ls("check --baseline old.json").status == 0

@@ -1,6 +1,5 @@
 """Each null inside a variable that somebody has set is a cause of its own, however the code spells it."""
 
-import json
 import re
 from itertools import combinations
 
@@ -187,28 +186,6 @@ def test_the_empty_block_of_a_called_module_is_one_cause(splat_ls, uses):
     for chosen in (uses, uses[1:]):
         splat_ls.write({"main.tf": "".join(map(output, "ab", chosen)) + call})
         assert lines(splat_ls("check")) == ["1"]
-
-
-@pytest.mark.parametrize(
-    "uses",
-    [[HEALTH, PATHS], [f"[{HEALTH}, {PATHS}]"], [f"[{PATHS}, {HEALTH}]", HEALTH], [HEALTH, f"[{PATHS}, {HEALTH}]"]],
-)
-def test_a_baseline_from_when_the_variable_was_the_cause(splat_ls, uses):
-    """Such a baseline has one entry for each line."""
-    outputs = [output(f"o{number}", use) for number, use in enumerate(uses)]
-    entries = [{"path": "main.tf", "code": "fails-by-default", "text": line.strip(), "count": 1} for line in outputs]
-    splat_ls.write({**FILES, "main.tf": "".join(outputs), "old.json": json.dumps({"version": 1, "findings": entries})})
-    assert len(lines(splat_ls("check"))) == 2
-    assert splat_ls(CHECK).status == 0
-
-
-def test_the_nulls_of_a_variable_leave_an_entry_for_their_neighbor(splat_ls):
-    """A baseline from when the variable was the cause has two entries for these three findings."""
-    line = output("a", f"[{HEALTH}, {OWNERS}, terraform_data.in_prod[0].id]")
-    entry = {"path": "main.tf", "code": "fails-by-default", "text": line.strip(), "count": 2}
-    splat_ls.write({**FILES, "main.tf": line, "old.json": json.dumps({"version": 1, "findings": [entry]})})
-    assert lines(splat_ls("check")) == ["1", "1", "1"]
-    assert splat_ls(CHECK).status == 0
 
 
 def test_the_nulls_of_a_variable_store_no_entry_for_their_neighbor(splat_ls):

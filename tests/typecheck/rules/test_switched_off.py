@@ -1,6 +1,5 @@
 """The cause of a missing instance is its block, not the variable that switches the block off."""
 
-import json
 import re
 
 import pytest
@@ -70,23 +69,6 @@ def test_the_blocks_of_a_called_module(splat_ls):
     uses = [output(f"use{number}", "module.net.@[0]", block) for number, block in enumerate("aab")]
     splat_ls.write({"net/main.tf": BLOCKS + outputs, "main.tf": call, "uses.tf": "".join(uses)})
     assert places(splat_ls("check")) == ["uses.tf:1", "uses.tf:3"]
-
-
-@pytest.mark.parametrize(
-    "values",
-    [
-        ["[terraform_data.a[0].id, terraform_data.b[0].id]"],
-        ["coalescelist(\n    terraform_data.a[*].id)", "coalescelist(\n    terraform_data.b[*].id)"],
-    ],
-)
-def test_a_baseline_from_when_the_switch_was_the_cause(splat_ls, values):
-    """It has one entry for each distinct first line."""
-    outputs = [f'output "o{number}" {{\n  value = {value}\n}}\n' for number, value in enumerate(values)]
-    entry = {"path": "uses.tf", "code": "fails-by-default", "text": outputs[0].split("\n")[1].strip(), "count": 1}
-    baseline = json.dumps({"version": 1, "findings": [entry]})
-    splat_ls.write({"blocks.tf": BLOCKS, "uses.tf": "".join(outputs), "old.json": baseline})
-    assert len(places(splat_ls("check"))) == 2
-    assert splat_ls(CHECK).out == "No new findings in 2 files.\n"
 
 
 def test_a_loop_over_a_disabled_block_has_one_finding(splat_ls):

@@ -374,32 +374,22 @@ locals {
   c = merge(terraform_data.site, var.any)[*]["eu"].id
 }
 
-### A comment with the code of a type error still hides the splat of an object
-locals {
-  ports = { http = { port = 80 } }
-  a     = keys(local.ports[*])   # splat-ls: ignore[type-mismatch]
-  b     = local.ports[*][0].port # splat-ls: ignore[splat-index]
-  c = [for p in local.ports[*] :
-    p.port # splat-ls: ignore[unknown-attribute]
-  ]
-}
-
+### A loop over the bare splat of a map that has a default
 variable "users" {
   type    = map(object({ id = number }))
   default = { ann = { id = 1 } }
 }
 locals {
-  a = [for user in var.users[*] :
-    user.id # splat-ls: ignore[unknown-attribute]
-  ]
-  b = [for user in var.users[*] : user.id]
+  a = [for user in var.users[*] : user.id]
 #>                 ^^^^^^^^^^^^ warning map-splat: With its default, `var.users` is a map, so `[*]` wraps it in a one-element list
 #> manual: Use `var.users`
 }
 
 module "users" {
   source = "./users"
-  users  = { ann = { id = 1 } } # splat-ls: ignore[unknown-attribute]
+  users  = { ann = { id = 1 } }
+#>         ^^^^^^^^^^^^^^^^^^^^ warning map-splat: The module's `output.ids` fails: `var.users` is a map, so `[*]` wraps it in a one-element list
+#> There, use `var.users`
 }
 #- users/main.tf
 variable "users" { type = map(object({ id = number })) }

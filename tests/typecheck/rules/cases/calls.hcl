@@ -689,11 +689,11 @@ variable "ids" {}
 resource "terraform_data" "a" { for_each = toset(var.ids) }
 resource "terraform_data" "b" { for_each = { for id in var.ids : id => id } }
 
-### For a `count` and a `for_each`, the code is that of the first address, as older baselines have it
+### An unknown value that reaches a `count` and a `for_each` gets one finding
 module "child" {
   source = "./child"
   ids    = [terraform_data.single.id]
-#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-unknown: This makes the module's `terraform_data.a` fail: `for_each` keys must be known before apply
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning count-unknown: This makes the module's `terraform_data.b` fail: `count` must be known before apply
 }
 #- child/main.tf
 variable "ids" {}
