@@ -1,6 +1,6 @@
 """Decides which findings a baseline accepts.
 
-`baseline_entries.py` hands out the entries of a finding's own file. A finding also gets entries through its cause:
+`entries.py` hands out the entries of a finding's own file. A finding also gets entries through its cause:
 
 - It gets the entries of the cause's uses in the module's other files.
 - If the cause has an entry in a child module, the finding needs an entry too, but the line needn't fit.
@@ -18,8 +18,8 @@ from collections.abc import Hashable, Sequence
 from functools import cache
 
 from splat_ls.base.record import replace
-from splat_ls.cli.baseline import by_file, folder_of, read_baseline
-from splat_ls.cli.baseline_entries import Entry, Matching, failing_code
+from splat_ls.cli.baseline.entries import Entry, Matching, failing_code
+from splat_ls.cli.baseline.storage import by_file, folder_of, read_baseline
 from splat_ls.cli.linter import Linter
 from splat_ls.cli.report import Report
 from splat_ls.terraform.index.file_names import module_folder

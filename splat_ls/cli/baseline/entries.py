@@ -29,8 +29,8 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 
 from splat_ls.base.record import Record
+from splat_ls.cli.baseline.stored_lines import StoredLines, is_same_code, stored_text
 from splat_ls.cli.report import Report
-from splat_ls.cli.stored_lines import StoredLines, is_same_code, stored_text
 from splat_ls.terraform.module.locations import FailingCode
 from splat_ls.workspace.patterns import relative_path
 

@@ -1,0 +1,1 @@
+"""Baselines: findings that are accepted until someone fixes them."""
