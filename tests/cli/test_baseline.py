@@ -20,7 +20,7 @@ def entries(splat_ls):
 
 def test_baseline(splat_ls: CommandLine) -> None:
     splat_ls.write({"a.tf": OLD + HOSTS})
-    ran = splat_ls("check --baseline old.json")
+    ran = splat_ls("check --baseline old.json --update-baseline")
     assert (ran.status, ran.out) == (0, "Wrote 1 finding to old.json.\n")
     splat_ls.write({"a.tf": "\n\n" + OLD.replace("  ids = ", "  ids  =  ") + HOSTS})
     assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
@@ -30,7 +30,7 @@ def test_baseline(splat_ls: CommandLine) -> None:
 
 def test_a_baseline_drops_deleted_files(splat_ls):
     splat_ls.write({"a.tf": OLD, "b.tf": OLD})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     os.remove("b.tf")
     splat_ls("check --baseline old.json --update-baseline")
     assert [each["path"] for each in json.loads(splat_ls.read("old.json"))["findings"]] == ["a.tf"]
@@ -38,7 +38,7 @@ def test_a_baseline_drops_deleted_files(splat_ls):
 
 def test_a_baseline_with_a_byte_order_mark(splat_ls):
     splat_ls.write({"a.tf": OLD + HOSTS})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     splat_ls.write({"old.json": "\ufeff" + splat_ls.read("old.json")})
     assert splat_ls("check --baseline old.json").out == "No new findings in 1 file.\n"
 
@@ -46,7 +46,7 @@ def test_a_baseline_with_a_byte_order_mark(splat_ls):
 @pytest.mark.parametrize("damage", [lambda text: "", lambda text: text[:50], lambda text: f"<<<<<<< HEAD\n{text}"])
 def test_a_damaged_baseline_can_be_replaced(splat_ls, damage):
     splat_ls.write({"a.tf": OLD})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     intact = splat_ls.read("old.json")
     splat_ls.write({"old.json": damage(intact)})
     assert "Replace it with --update-baseline" in splat_ls("check --baseline old.json").err
@@ -111,3 +111,13 @@ def test_an_update_keeps_findings_below_the_level(splat_ls):
     splat_ls.write({"a.tf": OLD})
     splat_ls(f"{UPDATE} --level error")
     assert entries(splat_ls) == [("a.tf", "legacy-splat", 1)]
+
+
+def test_a_baseline_is_only_created_on_request(splat_ls):
+    splat_ls.write({"other.tf": "locals { ids = var.hosts.*.id }\n"})
+    ran = splat_ls("check --baseline typo.json --exit-zero")
+    assert ran.status == 2
+    assert "typo.json doesn't exist. Create it with --update-baseline." in ran.err
+    assert not (splat_ls.folder / "typo.json").exists()
+    assert splat_ls("check --baseline typo.json --update-baseline").status == 0
+    assert splat_ls("check --baseline typo.json").out.startswith("No new findings")

@@ -32,7 +32,7 @@ def test_callers_are_found_in_the_whole_repository(splat_ls):
 
 def test_an_update_keeps_the_style_findings_of_callers(splat_ls):
     splat_ls.write(FILES)
-    splat_ls("check app prod --baseline old.json")
+    splat_ls("check app prod --baseline old.json --update-baseline")
     before = splat_ls.read("old.json")
     splat_ls("check --modules net/main.tf --baseline old.json --update-baseline")
     assert splat_ls.read("old.json") == before

@@ -216,7 +216,7 @@ def test_names_and_comments_with_any_bytes(splat_ls: CommandLine, name: str) -> 
     path = splat_ls.folder / os.fsdecode(b"\xff.tf")
     path.write_bytes(b"locals {\n  a = x.*.id # \xff\n}\n")
     assert splat_ls(f"check --format {name}").status == 1
-    assert splat_ls(f"check --format {name} --baseline old.json").status == 0
+    assert splat_ls(f"check --format {name} --baseline old.json --update-baseline").status == 0
     assert splat_ls(f"check --format {name} --baseline old.json").status == 0
 
 

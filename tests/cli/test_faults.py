@@ -33,7 +33,7 @@ def limit_file_size():
 @linux_only
 def test_a_failed_update_keeps_the_baseline(splat_ls):
     splat_ls.write({"a.tf": MANY})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     before = splat_ls.read("old.json")
     ran = run("check --baseline old.json --update-baseline", preexec_fn=limit_file_size)
     assert ran.returncode == 2

@@ -42,7 +42,7 @@ def test_a_signal_also_ends_a_busy_worker(splat_ls, name):
 def test_a_killed_worker(splat_ls):
     splat_ls.write(MODULES)
     action = "signal.raise_signal(signal.SIGKILL)"
-    ran = run("check --jobs 2 --baseline old.json", event="open", file="/50/main.tf", action=action)
+    ran = run("check --jobs 2 --baseline old.json --update-baseline", event="open", file="/50/main.tf", action=action)
     assert (ran.returncode, ran.stdout) == (2, "")
     assert ran.stderr == "error: A worker process was killed, perhaps for lack of memory. Try --jobs 1\n"
     assert not os.path.exists("old.json")

@@ -24,7 +24,7 @@ def test_a_link_to_a_missing_file_is_an_error(splat_ls, option):
     Path("old.json").symlink_to(Path("outside/new.json"))
     ran = splat_ls(f"check --baseline old.json {option}")
     assert ran.status == 2
-    assert "old.json is a link to a missing file. To create that file, add --update-baseline." in ran.err
+    assert "old.json doesn't exist. Create it with --update-baseline." in ran.err
     assert outside() == OUTSIDE
 
 

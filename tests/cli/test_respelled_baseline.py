@@ -71,7 +71,7 @@ def respaced(chance, code):
 
 def accept(splat_ls, code):
     splat_ls.write({"variables.tf": VARIABLES, "main.tf": code})
-    ran = splat_ls(CHECK)
+    ran = splat_ls(f"{CHECK} --update-baseline")
     assert (ran.status, ran.err) == (0, "")
 
 

@@ -70,7 +70,7 @@ def test_config_replaces_every_settings_file(splat_ls):
         ("fix --config .splat-ls.toml --exclude net", "Nothing was fixed.\n"),
         ("fix --diff", ""),
         ("fix -", OLD),
-        ("check --baseline old.json", "old.json wasn't written, because the settings are invalid.\n"),
+        ("check --baseline old.json --update-baseline", "old.json wasn't written, because the settings are invalid.\n"),
     ],
 )
 def test_nothing_is_written_with_invalid_settings(splat_ls, settings, command, out):
@@ -100,7 +100,12 @@ def test_invalid_settings_may_have_excluded_a_folder_with_valid_ones(splat_ls):
 @pytest.mark.parametrize(("name", "option"), [(".splat-ls.toml", ""), ("ci.toml", "--config ci.toml")])
 def test_an_empty_list_only_gets_a_warning(splat_ls, settings, message, name, option):
     splat_ls.write({**FILES, name: settings})
-    for command, status in [("check", 1), ("check --baseline old.json", 0), ("fix", 0), ("check --strict", 0)]:
+    for command, status in [
+        ("check", 1),
+        ("check --baseline old.json --update-baseline", 0),
+        ("fix", 0),
+        ("check --strict", 0),
+    ]:
         ran = splat_ls(f"{command} {option}")
         assert (ran.status, ran.err) == (status, f"warning: {name}:{message}\n")
     assert skipped(splat_ls) == []

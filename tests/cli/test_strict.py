@@ -78,16 +78,6 @@ def test_a_called_module_can_be_excluded_despite_its_own_settings(splat_ls):
     assert splat_ls("check --strict --select splat child").status == 2
 
 
-def test_a_baseline_is_only_created_on_request(splat_ls):
-    splat_ls.write({"other.tf": LEGACY})
-    ran = splat_ls("check --strict --baseline accepted.json")
-    assert ran.status == 2
-    assert "accepted.json doesn't exist. Create it with --update-baseline." in ran.err
-    assert not (splat_ls.folder / "accepted.json").exists()
-    assert splat_ls("check --strict --baseline accepted.json --update-baseline").status == 0
-    assert splat_ls("check --strict --baseline accepted.json").out.startswith("No new findings")
-
-
 def test_an_error_in_a_worker_process_reaches_sarif(splat_ls):
     splat_ls.write({f"m{number}/main.tf": MAIN for number in range(100)} | {"m7/dev.tfvars": BROKEN})
     ran = splat_ls("check --strict --jobs 2 --exit-zero --format sarif")

@@ -81,7 +81,7 @@ def test_each_call_that_reads_a_variable_counts_once(splat_ls, options, count):
 
 def test_a_new_baseline_may_be_incomplete(splat_ls):
     splat_ls.write({"main.tf": NET})
-    assert splat_ls("check --baseline old.json").out == f"Wrote 0 findings to old.json. {ONE}"
+    assert splat_ls("check --baseline old.json --update-baseline").out == f"Wrote 0 findings to old.json. {ONE}"
 
 
 @pytest.mark.parametrize("output_format", ["json", "sarif", "github", "gitlab"])

@@ -71,7 +71,7 @@ def test_a_broken_variable_is_secret(splat_ls, body, is_shown):
 )
 def test_a_baseline_keeps_its_entries(splat_ls, damage, is_kept):
     splat_ls.write({"main.tf": SWITCH})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     splat_ls.write(damage)
     splat_ls("check --baseline old.json --update-baseline")
     assert ("main.tf" in splat_ls.read("old.json")) is is_kept

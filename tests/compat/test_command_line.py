@@ -25,7 +25,7 @@ from tests.support.command_line import CommandLine
         ("check --color never main.tf", 1, "\\A[^\x1b]*\\Z"),
         ("check --select syntax-error", 0, r"No findings"),
         ("check --statistics main.tf", 1, r"2  map-splat"),
-        ("check --baseline new.json", 0, r"Wrote \d+ findings to new\.json"),
+        ("check --baseline new.json --update-baseline", 0, r"Wrote \d+ findings to new\.json"),
         ("explain syntax-error", 0, r"doesn't parse"),
         ("explain MAP-SPLAT --examples --color never", 0, r"values\("),
         ("fix --stdin-filename main.tf -", 0, r"var\.hosts\[\*\]\.id"),

@@ -95,7 +95,7 @@ def test_a_copy_of_an_accepted_block_is_new(splat_ls):
       triggers_replace = each.value.size
     }\n"""
     splat_ls.write({"main.tf": block % "a"})
-    assert "Wrote 1 finding" in splat_ls("check --baseline b.json").out
+    assert "Wrote 1 finding" in splat_ls("check --baseline b.json --update-baseline").out
     splat_ls.write({"main.tf": block % "a" + block % "b"})
     assert len(found(splat_ls, "--baseline b.json")) == 1
 
@@ -113,7 +113,7 @@ def test_a_cause_in_a_called_module_is_also_reported_once_in_its_caller(splat_ls
 def test_only_a_comment_at_a_cause_in_a_called_module_hides_its_uses(splat_ls):
     splat_ls.write({"net/net.tf": NET % "", "prod/prod.tf": PROD})
     assert found(splat_ls, "prod --ignore map-splat") == [("prod.tf", 2, "unknown-attribute")]
-    splat_ls("check net --baseline old.json")
+    splat_ls("check net --baseline old.json --update-baseline")
     assert found(splat_ls, "prod --baseline old.json") == [("prod.tf", 2, "unknown-attribute")]
     splat_ls.write({"net/net.tf": NET % " # splat-ls: ignore[map-splat]"})
     assert found(splat_ls, "prod") == []
@@ -147,7 +147,7 @@ def test_reordering_or_deleting_blocks_brings_back_no_accepted_finding(splat_ls,
     files = random_files(rng)
     splat_ls.write({"main.tf": DECLARATIONS} | {name: "".join(blocks) for name, blocks in files.items()})
     assert found(splat_ls) != []
-    splat_ls("check --baseline b.json")
+    splat_ls("check --baseline b.json --update-baseline")
     for name, blocks in files.items():
         kept = [block for block in blocks if "ignore" in block or rng.random() < 0.7]
         splat_ls.write({name: "".join(rng.sample(kept, len(kept)))})

@@ -44,7 +44,7 @@ def test_the_summary_admits_a_hidden_error(splat_ls, options, files):
 
 def test_a_baseline_accepts_only_the_old_error(splat_ls):
     splat_ls.write({"main.tf": BROKEN})
-    splat_ls("check --baseline b.json")
+    splat_ls("check --baseline b.json --update-baseline")
     assert splat_ls("check --baseline b.json").status == 0
     splat_ls.write({"main.tf": STRAY + BROKEN})
     assert "1 finding in 1 file" in splat_ls("check --baseline b.json").out

@@ -92,7 +92,11 @@ def test_nothing_of_the_file_is_quoted(splat_ls):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": secret})
     assert len(findings(splat_ls)) == 3
     formats = ["full", "concise", "json", "sarif", "github", "gitlab"]
-    for command in (*(f"check --format {name}" for name in formats), "fix --unsafe --diff", "check --baseline b.json"):
+    for command in (
+        *(f"check --format {name}" for name in formats),
+        "fix --unsafe --diff",
+        "check --baseline b.json --update-baseline",
+    ):
         ran = splat_ls(command)
         assert "SECRET" not in ran.out + ran.err
     assert "SECRET" not in splat_ls.read("b.json")
@@ -167,7 +171,7 @@ def test_a_comment_in_an_excluded_file_gets_no_warning(splat_ls):
 
 def test_an_accepted_key_does_not_stand_in_for_a_new_typo(splat_ls):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": "queues = { mail = { size = 1, owner = 1 } }"})
-    splat_ls("check --baseline b.json")
+    splat_ls("check --baseline b.json --update-baseline")
     splat_ls.write({"prod.tfvars": "queues = { mail = { size = 1, encryptd = true, owner = 1 } }"})
     assert underlined(splat_ls, "--baseline b.json") == [("encryptd", DROPPED)]
 

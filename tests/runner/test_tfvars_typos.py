@@ -42,7 +42,7 @@ def test_comments(splat_ls, line, left):
 
 def test_a_baseline_entry_for_the_object_hides_the_typo(splat_ls):
     splat_ls.write({"main.tf": MODULE, "prod.tfvars": "queues = { mail = {} }"})
-    splat_ls("check --baseline b.json")
+    splat_ls("check --baseline b.json --update-baseline")
     splat_ls.write({"prod.tfvars": "queues = { mail = { szie = 1 } }"})
     assert findings(splat_ls, "--baseline b.json") == []
 

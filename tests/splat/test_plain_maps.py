@@ -71,7 +71,7 @@ def test_one_environment_can_settle_the_doubt(splat_ls, name, values, messages):
 
 def test_a_baseline_entry_stays_with_the_error_on_the_same_line(splat_ls):
     splat_ls.write({"main.tf": DECLARATIONS + BESIDE_AN_ERROR})
-    splat_ls("check --level error --baseline accepted.json")
+    splat_ls("check --level error --baseline accepted.json --update-baseline")
     (finding,) = json.loads(splat_ls("check --baseline accepted.json --format json").out)
     assert finding["severity"] == "information"
     splat_ls("check --baseline accepted.json --update-baseline")

@@ -217,7 +217,7 @@ def test_a_linked_file_has_one_finding_for_different_entries(splat_ls):
 
 def test_a_baseline_and_a_fingerprint_do_not_depend_on_the_entry(splat_ls):
     splat_ls.write({"main.tf": with_default(FORMS[1], "ab", spoiled="a")})
-    splat_ls("check --baseline old.json")
+    splat_ls("check --baseline old.json --update-baseline")
     (before,) = json.loads(splat_ls("check --format gitlab").out)
     splat_ls.write({"main.tf": with_default(FORMS[1], "ab", spoiled="b")})
     (after,) = json.loads(splat_ls("check --format gitlab").out)

@@ -101,7 +101,7 @@ def test_a_comment_but_no_entry_in_the_module_hides_the_finding_at_the_call(spla
     splat_ls.write({"main.tf": CALL % "", "m/main.tf": child % "", "m/m/main.tf": SWITCH.replace("false", "true") % ""})
     assert splat_ls("check main.tf").status == 1
     assert splat_ls(f"check main.tf --ignore {code}").status == 0
-    splat_ls("check m --baseline old.json")
+    splat_ls("check m --baseline old.json --update-baseline")
     assert splat_ls("check main.tf --baseline old.json").status == 1
     for comment in (f" # splat-ls: ignore[{code}]", " # splat-ls: ignore-file"):
         splat_ls.write({"m/main.tf": child % comment})

@@ -100,7 +100,7 @@ def lines(ran):
 def test_only_another_cause_gets_a_second_finding(splat_ls, first, second):
     shown = ["2"] if (first, second) in DIFFERENT else []
     splat_ls.write({**FILES, "main.tf": output("a", first)})
-    splat_ls(CHECK)
+    splat_ls(f"{CHECK} --update-baseline")
     splat_ls.write({"main.tf": output("a", first) + output("b", second)})
     assert lines(splat_ls("check")) == ["1", *shown]
     assert lines(splat_ls(CHECK)) == shown
@@ -191,7 +191,7 @@ def test_the_empty_block_of_a_called_module_is_one_cause(splat_ls, uses):
 def test_the_nulls_of_a_variable_store_no_entry_for_their_neighbor(splat_ls):
     line = output("a", f"[{HEALTH}, {OWNERS}, terraform_data.in_prod[0].id]")
     splat_ls.write({**FILES, "main.tf": line, "terraform.tfvars": VALUES + 'stage = "prod"\n'})
-    splat_ls(CHECK)
+    splat_ls(f"{CHECK} --update-baseline")
     assert splat_ls(CHECK).status == 0
     splat_ls.write(FILES)
     ran = splat_ls(CHECK)

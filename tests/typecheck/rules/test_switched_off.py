@@ -43,7 +43,7 @@ def test_each_block_has_one_finding(splat_ls):
 @pytest.mark.parametrize("use", USES)
 def test_a_baseline_only_accepts_further_uses_of_the_same_block(splat_ls, use):
     splat_ls.write({"blocks.tf": BLOCKS, "old.tf": output("old", USES[0], "a")})
-    splat_ls(CHECK)
+    splat_ls(f"{CHECK} --update-baseline")
     splat_ls.write({"new.tf": output("a", use, "a") + output("b", use, "b")})
     assert places(splat_ls(CHECK)) == ["new.tf:2"]
 

@@ -239,7 +239,7 @@ def test_a_name_is_reported_once_in_each_file_and_hidden_everywhere(splat_ls):
     text = DECLARATIONS + reading("[var.hsots, var.hsots]") + "#- b.tf\n" + reading("var.hsots # here", "b")
     assert len(found(splat_ls, text)) == 2
     assert splat_ls("fix --unsafe --diff").out == ""
-    splat_ls("check --baseline baseline.json b.tf")
+    splat_ls("check --baseline baseline.json --update-baseline b.tf")
     assert found(splat_ls, text, "--baseline baseline.json") == []
     assert found(splat_ls, text.replace("here", "splat-ls: ignore[unknown-name]")) == []
 
