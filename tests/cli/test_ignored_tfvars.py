@@ -59,3 +59,15 @@ def test_git_is_not_the_cause(splat_ls, command):
 def test_an_excluded_folder_with_its_own_settings_is_not_blamed_on_git(splat_ls):
     splat_ls.write({".splat-ls.toml": 'exclude = ["app"]\n', "app/.splat-ls.toml": ""})
     assert splat_ls("check").err == "warning: No files to check: .splat-ls.toml excludes app/main.tf\n"
+
+
+@pytest.mark.parametrize("path", [".", "app/envs", "app/envs/dev.tfvars"])
+@pytest.mark.parametrize("trouble", ["Git is missing", "Git fails"])
+def test_no_tfvars_file_is_skipped_if_git_cannot_answer(splat_ls, monkeypatch, path, trouble):
+    if trouble == "Git is missing":
+        monkeypatch.setenv("PATH", "")
+    else:
+        splat_ls.write({".git/config": "[broken"})
+    ran = splat_ls(f"check {path}")
+    assert ran.status == 1
+    assert "With envs/dev.tfvars" in ran.out
