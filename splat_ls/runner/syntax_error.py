@@ -19,7 +19,7 @@ class InvalidSyntax(SyntaxRule):
         ingress {} egress {}                        # a block's `}` must be followed by a line break
         resource "aws_vpc" "main-${var.stage}" {}   # a label must be plain text
 
-    Setting an argument twice is a syntax error too.
+    Setting an argument twice is a syntax error too. So is an argument outside any block, as in `locals = { a = 1 }`.
 
     Code that's pasted from a web page often has no-break spaces, curly quotes or long dashes. These are only allowed in
     strings and comments. The message names the character, as in "Unexpected no-break space (U+00A0)". A block may have

@@ -17,7 +17,6 @@ UNREAD = [
     ("gone.tfvars", {".splat-ls.toml": 'var-files = ["gone.tfvars"]'}, ""),
     ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "--select splat"),
     ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "main.tf"),
-    ("other.tf", {"other.tf": "locals = { a = 1 }\n"}, ""),
     ("other.tf", {"call.tf": CALL, "child/other.tf": "locals {\n"}, "call.tf"),
     ("a.tftpl", {"a.tftpl": ENCRYPTED, "other.tf": 'locals { a = templatefile("a.tftpl", {}) }\n'}, ""),
     ("modules.json", {".terraform/modules/modules.json": "{"}, ""),
@@ -58,7 +57,7 @@ def test_other_warnings_do_not_fail_the_check(splat_ls, arguments):
     assert ran.err.startswith("warning:")
 
 
-@pytest.mark.parametrize("code", [LEGACY, "locals {\n", f"locals {{\n{BROKEN}}}\n"])
+@pytest.mark.parametrize("code", [LEGACY, "locals {\n", "locals = { a = 1 }\n", f"locals {{\n{BROKEN}}}\n"])
 def test_a_finding_stays_a_finding(splat_ls, code):
     splat_ls.write({"other.tf": code})
     assert splat_ls("check --strict") == splat_ls("check")
