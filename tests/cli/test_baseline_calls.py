@@ -90,3 +90,27 @@ def test_the_stale_entry_of_a_call_accepts_no_cause_that_the_child_lacks_an_entr
     splat_ls.write({"dev.tfvars": switched_off("logs")})
     (message,) = new_messages(splat_ls, "main.tf")
     assert "`output.b`" in message
+
+
+SITE_CALL = 'module "web" {\n  source = "./web"\n  site   = { name = "a", size = 1 }\n}\n'
+
+
+def reading(*names):
+    """Returns a module that reads the attributes `names` of its untyped variable."""
+    outputs = [f'output "o{number}" {{ value = var.site.{name} }}\n' for number, name in enumerate(names)]
+    return 'variable "site" {}\n' + "".join(outputs)
+
+
+@pytest.mark.parametrize("accepted", [("zone", "name"), ("name", "zone"), ("szie", "name")])
+def test_an_accepted_finding_at_a_call_hides_no_typo_in_the_module(splat_ls, accepted):
+    splat_ls.write({"main.tf": SITE_CALL, "web/main.tf": reading(*accepted)})
+    assert splat_ls(UPDATE).out == "Wrote 1 finding to old.json.\n"
+    splat_ls.write({"web/main.tf": reading(*accepted).replace("name", "nmae")})
+    (message,) = new_messages(splat_ls)
+    assert "has no `nmae`" in message
+
+
+@pytest.mark.parametrize("names", [("zone", "region", "owner"), ("nmae", "nmae")])
+def test_one_mistake_at_a_call_is_one_finding(splat_ls, names):
+    splat_ls.write({"main.tf": SITE_CALL, "web/main.tf": reading(*names)})
+    assert splat_ls(UPDATE).out == "Wrote 1 finding to old.json.\n"
