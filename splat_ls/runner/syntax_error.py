@@ -21,6 +21,9 @@ class InvalidSyntax(SyntaxRule):
 
     Setting an argument twice is a syntax error too. So is an argument outside any block, as in `locals = { a = 1 }`.
 
+    A tfvars file that doesn't parse is reported too, and so is one that has a reference or a function call. If that
+    file is encrypted, or is a template for another tool, add it to the `exclude` setting.
+
     Code that's pasted from a web page often has no-break spaces, curly quotes or long dashes. These are only allowed in
     strings and comments. The message names the character, as in "Unexpected no-break space (U+00A0)". A block may have
     more of them than are reported, so use your editor's search to find them all.

@@ -245,7 +245,7 @@ def test_an_update_keeps_an_environment_that_cannot_be_read(splat_ls, shared):
     before = splat_ls.read("old.json")
     assert ("environments" in before) != shared
     splat_ls.write({"prod.tfvars": failing + "}"})
-    splat_ls(UPDATE)
+    splat_ls(f"{UPDATE} --ignore syntax-error")
     assert splat_ls.read("old.json") == before
 
 

@@ -262,7 +262,7 @@ def test_the_hook_checks_the_module_of_a_changed_file(splat_ls, changed):
 def test_tfvars_that_can_not_be_read_are_named(splat_ls, name, content, reason):
     splat_ls.write({"a.tf": NEW, "b.tf": ""})
     Path(name).write_bytes(content)
-    ran = splat_ls("check")
+    ran = splat_ls("check --ignore syntax-error")
     assert (ran.status, ran.err) == (0, f"warning: {name}{reason}\n" if reason else "")
 
 

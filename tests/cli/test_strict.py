@@ -10,10 +10,6 @@ BROKEN = 'zones = ["a" "b"]\n'
 ENCRYPTED = "\0GITCRYPT\0"
 CALL = 'module "child" { source = "./child" }\n'
 UNREAD = [
-    ("dev.tfvars", {"dev.tfvars": BROKEN}, ""),
-    ("dev.tfvars.json", {"envs/dev.tfvars.json": "{"}, ""),
-    ("terraform.tfvars", {"terraform.tfvars": BROKEN}, ""),
-    ("secrets.auto.tfvars", {"secrets.auto.tfvars": ENCRYPTED}, ""),
     ("gone.tfvars", {".splat-ls.toml": 'var-files = ["gone.tfvars"]'}, ""),
     ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "--select splat"),
     ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "main.tf"),

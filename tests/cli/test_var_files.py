@@ -146,12 +146,6 @@ def test_unusual_but_valid_values(splat_ls):
     assert splat_ls("check --var-file a.tfvars").status == 0
 
 
-def test_an_invalid_file_in_the_settings_is_a_warning(splat_ls):
-    splat_ls.write({"main.tf": "", "bad": "a = my secret", ".splat-ls.toml": "var-files = ['bad']"})
-    ran = splat_ls("check")
-    assert (ran.status, ran.err) == (0, "warning: bad:1: Can't parse this value. The file's values are unknown\n")
-
-
 def test_explain_warns_of_invalid_settings(splat_ls):
     splat_ls.write({**FILES, ".splat-ls.toml": "var_files = ['env/on.tfvars']"})
     ran = splat_ls("explain var.on")

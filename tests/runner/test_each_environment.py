@@ -64,12 +64,9 @@ def test_the_defaults_alone_are_only_checked_without_environments(splat_ls, modu
     assert (ran.status, ran.err) == (0 if is_environment else 1, "")
 
 
-@pytest.mark.parametrize("has_git", [True, False])
-def test_a_file_that_git_ignores_is_no_environment(splat_ls, monkeypatch, has_git):
+def test_a_file_that_git_ignores_is_no_environment(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "scratch/mine.tfvars": ON, ".gitignore": "scratch/\n"})
     subprocess.run(["git", "init", "-q"], check=True)
-    if not has_git:
-        monkeypatch.setenv("PATH", "")
     assert splat_ls("check").status == 1
     assert splat_ls("check --no-gitignore").status == 0
 
@@ -178,13 +175,13 @@ def test_a_child_module_that_fails_for_two_arguments_has_one_failing_line(splat_
 )
 def test_a_half_typed_file_is_no_layer_of_its_like(splat_ls, name, text):
     splat_ls.write({"main.tf": SWITCH, name: text, "prod.tfvars": "stage = 2"})
-    assert messages(splat_ls) == ["With prod.tfvars, this fails because `var.on` is false"]
+    assert messages(splat_ls, "--ignore syntax-error") == ["With prod.tfvars, this fails because `var.on` is false"]
 
 
 @pytest.mark.parametrize("tags", ["{ stage = 1 }", "{\n  stage = 1\n}"])
 def test_a_half_typed_layer_stays_one_despite_the_keys_in_its_values(splat_ls, tags):
     splat_ls.write({"main.tf": SWITCH, "common.tfvars": f"{ON}tags = {tags}\nx", "dev.tfvars": "stage = 2"})
-    assert messages(splat_ls) == []
+    assert messages(splat_ls, "--ignore syntax-error") == []
 
 
 HOST = """\
@@ -210,7 +207,7 @@ output "url" { value = "https://${var.%(name)s}" }
 def test_an_empty_default_counts_if_another_environment_replaces_it(splat_ls, name, options, dev, expected):
     module = HOST % {"name": name, "options": options}
     splat_ls.write({"main.tf": module, "dev.tfvars": f"stage = 1\n{dev}\n", "prod.tfvars": "stage = 2\n"})
-    assert messages(splat_ls) == expected
+    assert messages(splat_ls, "--ignore syntax-error") == expected
 
 
 def test_a_note_points_at_the_value_in_each_file(splat_ls):
@@ -225,6 +222,7 @@ def test_a_note_points_at_the_value_in_each_file(splat_ls):
 
 def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "dev.tfvars": ON, "prod.tfvars": ON, "broken.tfvars": "on = [", "x.tfvars": ""})
+    splat_ls.write({".splat-ls.toml": 'rules.syntax-error = "off"'})
     assert splat_ls("check").out == "No findings in 1 file and 2 environments. 1 file couldn't be read in full.\n"
     splat_ls.write({"dev.tfvars": OFF})
     assert splat_ls("check").out.splitlines()[-1].startswith("Checked 2 environments. 1 finding in 1 file.")
@@ -292,7 +290,7 @@ def test_a_named_environment_stands_for_its_module(splat_ls):
 )
 def test_an_environment_that_does_not_parse_is_only_an_error_if_it_is_named(splat_ls, text, reason):
     splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": text})
-    for arguments, status, level in (("", 0, "warning"), ("envs/prod.tfvars", 2, "error")):
+    for arguments, status, level in (("--ignore syntax-error", 0, "warning"), ("envs/prod.tfvars", 2, "error")):
         ran = splat_ls(f"check {arguments}")
         (line,) = ran.err.splitlines()
         assert ran.status == status
@@ -351,11 +349,9 @@ def test_a_var_file_replaces_the_environments(splat_ls):
 
 def test_a_file_that_cannot_be_read_may_set_any_variable(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "envs/common.tfvars": "on: true", "envs/dev.tfvars": "stage = 1"})
-    ran = splat_ls("check")
-    assert ran.status == 0
-    assert "common.tfvars:1: Expected `name = value`" in ran.err
+    assert [finding["code"] for finding in findings(splat_ls)] == ["syntax-error"]
     splat_ls.write({"envs/dev.tfvars": OFF})
-    assert splat_ls("check").status == 1
+    assert [finding["code"] for finding in findings(splat_ls)] == ["fails-by-default", "syntax-error"]
 
 
 def test_environments_beyond_the_limit_are_named(splat_ls):

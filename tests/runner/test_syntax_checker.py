@@ -82,15 +82,15 @@ def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):
     assert (ran.status, ran.err) == (0, "warning: main.tf:2: Expected `name = value` or a block\n")
 
 
-@pytest.mark.parametrize("snippet", ["a = 1\n", "a { b = 1 }\n", "a {\nb = " + "[" * 101 + "]" * 101 + "\n}"])
+@pytest.mark.parametrize("snippet", ["a { b = 1 }\n", "a {\nb = " + "[" * 101 + "]" * 101 + "\n}"])
 def test_snippets_pass(splat_ls, snippet):
     assert splat_ls("check -", snippet).status == 0
 
 
-def test_an_argument_outside_of_any_block_gets_a_warning(splat_ls):
-    ran = splat_ls("check -", "locals = {\n  a = 1\n}\n")
-    assert (ran.status, ran.err) == (0, "warning: stdin.tf:1: Expected a block, not an argument\n")
-    assert ran.out.endswith(UNREAD)
+def test_an_argument_outside_of_any_block(splat_ls):
+    ran = splat_ls("check - --format concise", "locals = {\n  a = 1\n}\n")
+    assert (ran.status, ran.err) == (1, "")
+    assert ran.out.startswith("stdin.tf:1:1: error[syntax-error]: Expected a block, not an argument")
 
 
 def test_a_block_that_lacks_a_line_break_is_still_checked_and_fixed(splat_ls):

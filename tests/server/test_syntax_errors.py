@@ -82,8 +82,15 @@ def test_an_open_tfvars_file_gets_an_underline_instead_of_a_message(tmp_path, na
     assert (values.codes, len(editor.messages)) == ([], 1)
 
 
-@pytest.mark.parametrize(("text", "severity"), [('region = "eu"\n', 4), ("ids = var.hosts[*].id\n", 1)])
-def test_an_argument_outside_of_any_block(tmp_path, text, severity):
+@pytest.mark.parametrize("text", ['region = "eu"\n', "ids = var.hosts[*].id\n"])
+def test_an_argument_outside_of_any_block(tmp_path, text):
     (finding,) = Editor(tmp_path).open("main.tf", text).findings
-    assert finding["severity"] == severity
+    assert finding["severity"] == 1
     assert finding["message"].startswith("Expected a block, not an argument")
+
+
+def test_a_backend_may_have_a_block(tmp_path):
+    (tmp_path / "main.tf").write_text('variable "zones" {}\n')
+    editor = Editor(tmp_path)
+    assert editor.open("backend.tfvars", 'workspaces {\n  name = "prod"\n}\n').findings == []
+    assert len(editor.open("prod.tfvars", 'zones {\n  name = "prod"\n}\n').findings) == 1
