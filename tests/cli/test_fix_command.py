@@ -77,6 +77,28 @@ def test_everything_else_in_a_file_stays(splat_ls: CommandLine) -> None:
     assert sorted(os.listdir(splat_ls.folder)) == ["link.tf", "real.tf"]
 
 
+@pytest.mark.skipif(os.name != "posix", reason="Windows has no groups")
+@pytest.mark.parametrize("is_root", [True, False])
+def test_a_file_keeps_its_group_even_if_it_cannot_keep_its_owner(splat_ls, monkeypatch, is_root):
+    # Stand in for the system, because a test can't become a second user.
+    owners = []
+    groups = []
+
+    def chown(_path, owner, group):
+        if owner != -1 and not is_root:
+            raise PermissionError
+        owners.append(owner)
+        groups.append(group)
+
+    splat_ls.write({"main.tf": "locals {\n  a = x.*.a\n}\n"})
+    status = (splat_ls.folder / "main.tf").stat()
+    monkeypatch.setattr(os, "chown", chown)
+    assert splat_ls("fix").status == 0
+    assert "x[*].a" in splat_ls.read("main.tf")
+    assert status.st_gid in groups
+    assert (status.st_uid in owners) is is_root
+
+
 def test_a_file_that_has_changed_is_left_alone(tmp_path: Path) -> None:
     path = tmp_path / "a.tf"
     path.write_text("edited")
