@@ -66,6 +66,52 @@ def test_fix_says_why_once_for_each_module(splat_ls):
     assert ran.out.endswith("Nothing was fixed.\n5 findings left.\n")
 
 
+QUOTED = 'variable "zones" {\n  description = "Zones"\n  type        = "%s" # Any will do.\n}\n'
+
+
+@pytest.mark.parametrize("type_", ["string", "list", "map"])
+@pytest.mark.parametrize("command", ["fix", "fix --unsafe", "fix main.tf"])
+def test_a_module_with_a_quoted_type_is_not_changed(splat_ls, type_, command):
+    splat_ls.write({"variables.tf": 'variable "a" {}\n\n' + QUOTED % type_, "main.tf": MAIN})
+    ran = splat_ls(command)
+    assert splat_ls.read("main.tf") == MAIN
+    assert ran.status == 0
+    assert ran.err == (
+        "warning: variables.tf:5: This module isn't fixed, because a quoted type suggests Terraform 0.11. "
+        "If the module is newer, remove the quotes\n"
+    )
+    assert "Nothing was fixed.\n" in ran.out
+
+
+@pytest.mark.parametrize(
+    ("files", "is_fixed"),
+    [
+        ({"versions.tf": requiring(">= 0.11")}, False),
+        ({"versions.tf": requiring(">= 0.12")}, True),
+        ({"versions.tf": requiring("~> 0.12.6"), "a.tf": requiring(">= 0.10")}, True),
+        ({"versions.tf": requiring(">= 0.12"), "override.tf": requiring(">= 0.11")}, False),
+        ({"versions.tf.json": '{"terraform": {"required_version": ">= 0.12"}}'}, True),
+        ({"override.tf": 'variable "zones" {\n  default = []\n}\n'}, False),
+        ({"variables.tf": 'variable "zones" {}\n', "override.tf": QUOTED % "list"}, False),
+        ({"variables.tf": QUOTED.replace('"%s"', "list")}, True),
+        ({"variables.tf": QUOTED % "list(string)"}, True),
+        ({"variables.tf": 'variable "zones" {\n  default = { type = "list" }\n}\n'}, True),
+        ({"variables.tf": "", "variables.tf.json": '{"variable": {"zones": {"type": "list"}}}'}, True),
+        ({"variables.tf": "", "old/variables.tf": QUOTED % "list"}, True),
+    ],
+)
+def test_only_a_quoted_type_in_a_module_that_allows_0_11_counts(splat_ls, files, is_fixed):
+    splat_ls.write({"variables.tf": QUOTED % "list", "main.tf": MAIN, **files})
+    ran = splat_ls("fix")
+    assert ("[*]" in splat_ls.read("main.tf")) is is_fixed
+    assert ("a quoted type" in ran.err) is not is_fixed
+
+
+def test_an_old_required_version_is_named_instead_of_a_quoted_type(splat_ls):
+    splat_ls.write({"versions.tf": requiring("< 0.12"), "variables.tf": QUOTED % "list", "main.tf": MAIN})
+    assert splat_ls("fix").err == f"warning: versions.tf:2: {WHY}\n"
+
+
 def test_check_keeps_its_findings_but_promises_no_fix(splat_ls):
     splat_ls.write({"versions.tf": requiring("< 0.12"), "main.tf": MAIN})
     ran = splat_ls("check")

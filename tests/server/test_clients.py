@@ -105,6 +105,19 @@ async def test_the_command_says_each_time_that_it_skips_an_old_module(tmp_path):
     ]
 
 
+async def test_the_command_names_a_quoted_type_until_its_quotes_are_gone(tmp_path):
+    write(tmp_path, {"main.tf": OLD, "variables.tf": 'variable "zones" {\n  type = "list"\n}\n'})
+    editor = Editor(tmp_path)
+    assert await fixed_files(editor) == []
+    why = (
+        f"splat-ls: {tmp_path / 'variables.tf'}:2: This module isn't fixed, because a quoted type suggests "
+        "Terraform 0.11. If the module is newer, remove the quotes."
+    )
+    assert editor.messages == [why, "splat-ls: Nothing was fixed."]
+    editor.open("variables.tf", 'variable "zones" {\n  type = list\n}\n')
+    assert await fixed_files(editor) == ["main.tf"]
+
+
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems refuse such a name")
 async def test_a_folder_whose_name_is_not_utf8_does_not_stop_the_others(two_modules):
     caller = 'module "a" {\n  source = "../a"\n}\n'
