@@ -181,3 +181,102 @@ output "a" {
 #> update: Use `[for o in local.sites : o.tags["Name"]]`
 #> manual: Use `{ for k, o in local.sites : k => o.tags["Name"] }` (keeps the keys)
 }
+
+### The list reaches a trigger, so another order would replace the resource
+resource "terraform_data" "this" { triggers_replace = terraform_data.named[*].id }
+#>                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+resource "other_thing" "this" { triggers = { ids = join(",", (terraform_data.named[*].id)) } }
+#>                                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+
+resource "other_thing" "this" { keepers = { ids = sha1(jsonencode(terraform_data.named.id)) } }
+#>                                                                ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.named` uses `for_each`, so it needs a key
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+
+locals { script = "join ${join(" ", terraform_data.named[*].id)}" }
+#>                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+resource "aws_instance" "this" { user_data_base64 = base64encode(local.script) }
+
+resource "other_thing" "this" {
+  os_profile { custom_data = join(" ", formatlist("--peer=%s", terraform_data.named[*].id)) }
+#>                                                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+}
+
+module "host" {
+  source = "./host"
+  peers  = terraform_data.named[*].id
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+}
+#- host/main.tf
+variable "peers" { type = list(string) }
+resource "aws_instance" "this" { user_data = templatefile("init.tftpl", { peers = var.peers }) }
+
+resource "terraform_data" "this" { triggers_replace = [terraform_data.named[*].id] }
+#>                                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+### Near misses: no trigger depends on the original order
+resource "terraform_data" "this" { input = terraform_data.named[*].id }
+#>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+locals { user_data = join(" ", terraform_data.named[*].id) }
+#>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+
+locals { ids = terraform_data.named[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+resource "terraform_data" "this" { triggers_replace = sort(local.ids) }
+output "ids" { value = local.ids }
+
+resource "terraform_data" "this" { triggers_replace = { for id in terraform_data.named[*].id : id => true } }
+#>                                                                ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+
+locals { pairs = formatlist("%s=%s", keys(terraform_data.named), terraform_data.named[*].id) }
+#>                                                               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+resource "aws_instance" "this" { user_data = join(" ", local.pairs) }
+
+locals { ids = terraform_data.named[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> update: Use `[for o in terraform_data.named : o.id]`
+#> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+resource "terraform_data" "this" { triggers_replace = local.ids }
+#- override.tf
+resource "terraform_data" "this" { triggers_replace = 1 }
