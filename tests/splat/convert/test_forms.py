@@ -101,7 +101,15 @@ LOOP = "[f$0or h in var.list : h.tags]"
         ("one([f$0or h in var.list : h.name])[*]", "one(flatten(var.list[*].name))[*]"),
         (
             'templatefile("a.tftpl", { names = [f$0or h in var.list : h.name] }) == var.any',
-            'templatefile("a.tftpl", { names = var.list[*].name }) == var.any',
+            'templatefile("a.tftpl", { names = flatten(var.list[*].name) }) == var.any',
+        ),
+        (
+            "templatestring(var.one.name, { names = [f$0or h in var.list : h.name] })",
+            "templatestring(var.one.name, { names = flatten(var.list[*].name) })",
+        ),
+        (
+            'templatefile("a.tftpl", { names = join(",", var.list[$0*].name) })',
+            'templatefile("a.tftpl", { names = join(",", [for o in var.list : o.name]) })',
         ),
         ("reverse([f$0or h in var.list : h.name]) == []", "reverse(flatten(var.list[*].name)) == []"),
         ("sort([f$0or h in var.list : h.name]) == []", "sort(var.list[*].name) == []"),
@@ -167,6 +175,8 @@ def test_converted(expression: str, expected: str) -> None:
         ("var.list[$0*].name == var.one.ips", "`==`"),
         ("toset(var.list[$0*].name) == var.one.zones", "`==`"),
         ("one([f$0or h in var.list : h.nics])", "`one`"),
+        ('templatefile("a.tftpl", { names = var.list[$0*].name })', "`templatefile`"),
+        (f"{{ tags = {LOOP} }}\n  y = templatestring(var.one.name, local.x)", "`templatestring`"),
         ('[f$0or h in var.list : h.nics[*]["ip"]]', "of the same type"),
         ("one(toset(var.list[*].port[*]))[$0*]", "if it's not null"),
         ("var.any[$0*]", "if it's not a list"),
@@ -254,6 +264,46 @@ def test_readers_of_an_argument(block: str, needs_tuple: bool) -> None:
 def test_a_conversion_that_cannot_keep_the_stored_type_has_a_label():
     block = f'resource "terraform_data" "a" {{\n  input = {LOOP}\n}}\n'
     assert menu(block, FILES)[0].title == "Convert to a splat (may change the result of `input`)"
+
+
+TRIGGER = 'resource "terraform_data" "a" {\n  triggers_replace = %s\n}\n'
+STORING_CHILD = 'variable "typed" { type = string }\nvariable "untyped" {}\n' + TRIGGER % "[var.typed, var.untyped]"
+
+
+@pytest.mark.parametrize(
+    ("block", "is_stored"),
+    [
+        (TRIGGER, True),
+        (TRIGGER % "{ host = [(%s)] }", True),
+        (TRIGGER % '"${%s}"', True),
+        (TRIGGER % "var.on ? %s : null", True),
+        (TRIGGER % 'try(%s, "")', True),
+        (LOCAL + TRIGGER % "local.x", True),
+        (LOCAL + TRIGGER % "[local.x == var.any, local.x, local.x == var.any]", True),
+        ('resource "terraform_data" "a" {\n  input = %s\n}\n', True),
+        ('module "m" {\n  source = "./m"\n  untyped = %s\n}\n', True),
+        ('module "m" {\n  source = "./m"\n  typed = %s\n}\n', False),
+        (TRIGGER % '"a${%s}"', False),
+        (TRIGGER % "jsonencode([%s])", False),
+        (TRIGGER % "%s == var.any", False),
+        (TRIGGER % 'var.on ? %s : ""', False),
+        (TRIGGER % 'coalesce(%s, "a")', False),
+        (LOCAL + TRIGGER % "upper(local.x)", False),
+        ('resource "other_thing" "a" {\n  input = %s\n}\n', False),
+        ('output "a" {\n  value = %s\n}\n', False),
+    ],
+)
+def test_the_null_of_one_keeps_its_type_where_the_state_stores_it(block, is_stored):
+    files = {**FILES, "m/main.tf": STORING_CHILD}
+    converted, _ = rewrites(block % "one([f$0or h in var.list : h.name])", files)
+    assert converted[0] == block % ("one(flatten(var.list[*].name))" if is_stored else "one(var.list[*].name)")
+    label = " (may change the result of `one`)" if is_stored else ""
+    assert menu(block % "one(var.list[$0*].name)", files)[0].title == f"Convert to a `for` expression{label}"
+
+
+def test_one_gives_no_null_for_a_list_that_has_an_element():
+    converted, _ = rewrites(TRIGGER % 'one(tolist([{ a = "x" }])[$0*].a)', FILES)
+    assert converted[0] == TRIGGER % 'one([for o in tolist([{ a = "x" }]) : o.a])'
 
 
 def test_locals_that_read_each_other():
