@@ -286,6 +286,12 @@ class Module:
             self._derived.in_plan = Module(self.database, variant, self.caches.for_plan(self.caches.in_plan))
         return self._derived.in_plan
 
+    @property
+    def all_plans(self) -> list[Module]:
+        """The `in_plan` of every environment, even if this variant is one of the environments."""
+        module = Module(self.database) if self.variant.environment else self
+        return [environment.in_plan for environment in module.environments.values()]
+
     def with_unknown(self, addresses: AbstractSet[str]) -> Module:
         """Returns a variant of `in_plan` in which the variables at `addresses` only have their types."""
         if not addresses:

@@ -239,3 +239,29 @@ def test_message_says_that_values_changes_a_known_order():
         "use `values(aws_vpc.named)[*].id` (sorted by key)"
     )
     assert only_finding(local("aws_vpc.site[*].id")).full_message.endswith("use `values(aws_vpc.site)[*].id`")
+
+
+NET = """\
+variable "create" { type = bool }
+resource "terraform_data" "this" { count = var.create ? 1 : 0 }
+output "id" { value = try(terraform_data.this[0].id, null) }
+"""
+NET_CALLER = """\
+variable "on" { type = bool }
+variable "name" { type = string }
+module "net" {
+  source = "./net"
+  create = var.on
+}
+output "ids" { value = concat(%s, ["a"]) }
+"""
+
+
+@pytest.mark.parametrize("value", ["module.net.id", "var.name"])
+@pytest.mark.parametrize("output_format", ["full", "concise"])
+@pytest.mark.parametrize(("off", "advice"), [("dev", "%s[*]"), ("prod", "%s[*]"), (None, "[%s]")])
+def test_a_value_that_is_null_in_any_environment_gets_a_splat(splat_ls, value, output_format, off, advice):
+    splat_ls.write({"main.tf": NET_CALLER % value, "net/main.tf": NET})
+    for name in ("dev", "prod"):
+        splat_ls.write({f"{name}.tfvars": "on = false\nname = null\n" if name == off else 'on = true\nname = "a"\n'})
+    assert f"se `{advice % value}`" in splat_ls(f"check --format {output_format}").out
