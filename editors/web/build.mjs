@@ -48,7 +48,9 @@ const playground = await build({
 cpSync("dist/python", "dist/node", { recursive: true });
 cpSync("dist/python", "dist/playground/python", { recursive: true });
 writeFileSync("dist/node/snapshot", snapshot);
-writeFileSync("dist/playground/python/snapshot.gz", gzipSync(snapshot));
+// Don't end the name in `.gz`, because some hosts serve such a file with `Content-Encoding: gzip`.
+// The browser would then decompress the file before src/worker.ts does.
+writeFileSync("dist/playground/python/snapshot.bin", gzipSync(snapshot));
 for (const file of ["index.html", "icon.svg"]) {
   cpSync(`src/${file}`, `dist/playground/${file}`);
 }

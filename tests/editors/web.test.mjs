@@ -1,13 +1,16 @@
 // The playground in a real Chromium, and the server in Node on real files.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { deflateRawSync } from "node:zlib";
 
 const web = fileURLToPath(new URL("../../editors/web/", import.meta.url));
 const require = createRequire(`${web}package.json`);
@@ -16,6 +19,9 @@ const rpc = require("vscode-jsonrpc/node");
 
 const ADDRESS = "http://localhost/";
 const HOSTS = 'locals {\n  hosts = [{ id = "i-1" }]\n  ids   = local.hosts.*.id\n}';
+const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
+/** For the tests that don't need Python, which takes seconds to start. */
+const NO_SERVER = { files: { "snapshot.bin": (route) => route.abort() } };
 
 let browser;
 let page;
@@ -27,19 +33,29 @@ before(async () => {
 
 after(() => browser.close());
 
-/** Opens the playground. Its files come from the disk instead of a web host. */
-async function openPage(link, without = "nothing") {
-  const opened = await browser.newPage();
+/** Opens the playground. Its files come from the disk instead of a web host, unless `files` has a handler for their name. */
+async function openPage(link, { device = {}, files = {} } = {}) {
+  const opened = await browser.newPage(device);
   opened.setDefaultTimeout(60_000);
   await opened.route(`${ADDRESS}**`, (route) => {
     const { pathname } = new URL(route.request().url());
     const file = pathname === "/" ? "/index.html" : pathname;
-    return file.endsWith(without) ? route.abort() : route.fulfill({ path: `${web}dist/playground${file}` });
+    const serve = files[path.basename(file)];
+    return serve ? serve(route) : route.fulfill({ path: `${web}dist/playground${file}` });
   });
   await opened.goto(ADDRESS + link);
   return opened;
 }
 
+/** Opens the playground for one test. */
+async function openOwnPage(context, link, options) {
+  const opened = await openPage(link, options);
+  context.after(() => opened.close());
+  return opened;
+}
+
+const linkTo = (text) => `#text=${deflateRawSync(text).toString("base64url")}`;
+const buttonOf = (opened, name) => opened.getByRole("button", { name, exact: true });
 const editorOf = (opened) => opened.getByRole("textbox", { name: "Terraform code" });
 const splat = (opened, code) => opened.locator(".cm-line", { hasText: code }).locator(".splat");
 
@@ -48,6 +64,27 @@ async function setText(opened, text) {
   await editorOf(opened).press("ControlOrMeta+A");
   await opened.keyboard.press("Delete");
   await opened.keyboard.insertText(text);
+}
+
+async function pickExample(opened, name) {
+  const oldText = await opened.locator(".cm-content").innerText();
+  await buttonOf(opened, "Examples").click();
+  await buttonOf(opened, name).click();
+  await opened.waitForFunction((text) => document.querySelector(".cm-content").innerText !== text, oldText);
+}
+
+/** Waits until the editor shows exactly `text`. */
+async function waitForText(opened, text) {
+  await opened.waitForFunction((wanted) => {
+    const lines = [...document.querySelectorAll(".cm-line")];
+    return lines.length > 0 && lines.map((line) => line.textContent).join("\n") === wanted;
+  }, text);
+}
+
+/** Stops the page's timers, so that the address stays as it is. */
+async function stopTimers(opened) {
+  await editorOf(opened).waitFor();
+  await opened.evaluate(() => (globalThis.setTimeout = () => 0));
 }
 
 test("`npm start` only listens on loopback", async (context) => {
@@ -74,7 +111,7 @@ test("the page links to the licenses of its libraries, its fonts and Python", as
 });
 
 test("a finding is explained, and a click applies a fix", async () => {
-  await page.getByLabel("Examples").selectOption("Get all ids with for_each");
+  await pickExample(page, "Get all ids with for_each");
   await page.locator("#here", { hasText: "aws_subnet.private uses for_each, so it's a map, not a list" }).waitFor();
   await splat(page, "value").hover();
   await page.locator(".cm-tooltip", { hasText: "Probably meant" }).waitFor();
@@ -93,16 +130,14 @@ test("a loop says why it fails, also away from its finding", async () => {
 });
 
 test("values are listed for each instance", async () => {
-  await page.getByLabel("Examples").focus();
-  await page.getByLabel("Examples").selectOption("See the value in each instance");
+  await pickExample(page, "See the value in each instance");
   await page.locator("#here pre", { hasText: '["web"] = [80, 443]' }).waitFor();
   await page.locator(".cm-line", { hasText: "cidrsubnet" }).click({ position: { x: 30, y: 10 } }); // On `range`.
   await page.locator("#here pre", { hasText: '["db"]  = "10.0.2.0/24"' }).waitFor();
 });
 
 test("values are listed for each iteration of a nested loop", async () => {
-  await page.getByLabel("Examples").focus();
-  await page.getByLabel("Examples").selectOption("Follow a nested loop");
+  await pickExample(page, "Follow a nested loop");
   await page.locator(".cm-line", { hasText: "cidrsubnet" }).click({ position: { x: 85, y: 10 } }); // On `cidr`.
   await page.locator("#here pre", { hasText: '["prod"][1] = "10.0.1.0/24"' }).waitFor();
 });
@@ -154,13 +189,12 @@ test("new lines are indented", async () => {
 });
 
 test("each example starts at something that's explained", async () => {
-  const options = await page.getByLabel("Examples").locator("option:not([hidden])").allTextContents();
+  const options = await page.locator("#examples button").allTextContents();
   assert.ok(options.length > 5);
   for (const label of options) {
     await setText(page, "");
     await page.locator("#here", { hasText: "Move the cursor to a splat" }).waitFor();
-    await page.getByLabel("Examples").focus();
-    await page.getByLabel("Examples").selectOption({ label });
+    await pickExample(page, label);
     await page.locator(".explained, #here .finding").first().waitFor();
   }
 });
@@ -242,10 +276,256 @@ test("a link from an earlier version opens", async () => {
 });
 
 test("without the server, the text can still be edited and saved", async () => {
-  const broken = await openPage("", "snapshot.gz");
+  const broken = await openPage("", NO_SERVER);
   await broken.getByRole("button", { name: "Try again" }).waitFor();
   await setText(broken, HOSTS);
   await broken.waitForURL(/#text=/);
+});
+
+test("picking the example that's already shown keeps its finding and explanation", async () => {
+  await pickExample(page, "Get all ids with for_each");
+  // Repeat the step, because the first time can coincide with a check that the earlier text has scheduled.
+  for (let round = 0; round < 2; round++) {
+    const oldFinding = await page.locator("#here .finding", { hasText: "so it's a map" }).elementHandle();
+    await buttonOf(page, "Examples").click();
+    await buttonOf(page, "Get all ids with for_each").click();
+    await oldFinding.waitForElementState("hidden");
+    await page.locator("#here", { hasText: "so it's a map, not a list" }).waitFor();
+    await page.locator("#all", { hasText: "1 finding" }).waitFor();
+  }
+});
+
+test("pasting the same text over itself keeps its finding", async () => {
+  await setText(page, HOSTS);
+  for (let round = 0; round < 2; round++) {
+    await page.locator("#all", { hasText: "Legacy splat" }).waitFor();
+    await editorOf(page).press("ControlOrMeta+A");
+    await page.keyboard.press("ControlOrMeta+C");
+    await page.keyboard.press("ControlOrMeta+V");
+    await page.locator(".cm-lintRange", { hasText: "hosts" }).first().waitFor();
+  }
+});
+
+test("the Back button brings back the code that an example has replaced, also after a reload", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  const example = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
+  await own.reload();
+  await waitForText(own, example);
+  await own.goBack();
+  await waitForText(own, HOSTS);
+  await own.goForward();
+  await waitForText(own, example);
+});
+
+test("a reload keeps the last keys, and the address catches up", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await stopTimers(own);
+  await editorOf(own).press("End");
+  await own.keyboard.type("23");
+  await own.reload();
+  assert.equal(await editorOf(own).innerText(), "a = 123");
+  await own.waitForURL((url) => url.hash !== linkTo("a = 1"));
+  const other = await openOwnPage(context, new URL(own.url()).hash, NO_SERVER);
+  assert.equal(await editorOf(other).innerText(), "a = 123");
+});
+
+test("Back and Forward keep the last keys of each text", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await stopTimers(own);
+  await editorOf(own).press("End");
+  await own.keyboard.type("2");
+  await own.goto(ADDRESS + linkTo("b = 1"));
+  await waitForText(own, "b = 1");
+  await editorOf(own).press("End");
+  await own.keyboard.type("3");
+  await own.goBack();
+  await waitForText(own, "a = 12");
+  await own.goForward();
+  await waitForText(own, "b = 13");
+});
+
+test("a reload keeps the text while the browser ignores changes of the address", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await editorOf(own).waitFor();
+  await own.evaluate(() => (history.replaceState = () => {})); // Playwright turns Chromium's own limit off.
+  await setText(own, HOSTS);
+  await buttonOf(own, "Copy link").click();
+  await buttonOf(own, "Copied").waitFor();
+  await own.reload();
+  assert.equal(await editorOf(own).innerText(), HOSTS);
+});
+
+test("a text that's too large for a link gets a notice, and survives a reload", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  const comments = randomBytes(1_700_000).toString("base64").replace(/.{1,100}/g, "# $&\n");
+  await editorOf(own).press("ControlOrMeta+A");
+  await editorOf(own).evaluate((editor, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  }, `${comments}last = 1`);
+  await own.getByText("This text is too large for a link.").waitFor();
+  await own.reload();
+  await editorOf(own).press("ControlOrMeta+End");
+  await own.locator(".cm-line", { hasText: "last = 1" }).waitFor();
+});
+
+test("links and the Back button work where site data is blocked", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await own.addInitScript(() => {
+    Object.defineProperty(globalThis, "sessionStorage", {
+      get() {
+        throw new DOMException("Access is denied for this document.", "SecurityError");
+      },
+    });
+  });
+  await own.reload();
+  await waitForText(own, "a = 1");
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  await own.goBack();
+  await waitForText(own, HOSTS);
+});
+
+test("keys on the menu of examples change nothing until one is chosen", async (context) => {
+  const own = await openOwnPage(context, linkTo(HOSTS), NO_SERVER);
+  await waitForText(own, HOSTS);
+  for (const key of ["Tab", "ArrowDown", "ArrowRight", "End", "f", "Enter", "Tab", "ArrowDown", "Tab"]) {
+    await own.keyboard.press(key);
+    assert.equal(await editorOf(own).innerText(), HOSTS, key);
+  }
+  await own.keyboard.press("Enter");
+  await own.locator(".cm-line", { hasText: "aws_subnet.private[*].id" }).waitFor();
+});
+
+test("on a touch screen, a fix and an example can be undone and redone", async (context) => {
+  const phone = await openOwnPage(context, linkTo(HOSTS), { device: PHONE });
+  const fixed = HOSTS.replace(".*", "[*]");
+  await buttonOf(phone, "local.hosts[*].id").tap();
+  await waitForText(phone, fixed);
+  await pickExample(phone, "Find a typo");
+  await buttonOf(phone, "Undo").tap();
+  await waitForText(phone, fixed);
+  await buttonOf(phone, "Undo").tap();
+  await waitForText(phone, HOSTS);
+  assert.ok(await buttonOf(phone, "Undo").isDisabled(), "The link's text isn't an edit that can be undone.");
+  await buttonOf(phone, "Redo").tap();
+  await waitForText(phone, fixed);
+});
+
+test("on a phone, the explanation of a tapped splat is in view", async (context) => {
+  const legacy = Array.from({ length: 6 }, (_, number) => `a${number} = var.a.*.id\n`).join("");
+  const phone = await openOwnPage(context, linkTo(`b = var.hosts[*].name\n${legacy}`), { device: PHONE });
+  await phone.locator("#all li").last().scrollIntoViewIfNeeded();
+  await splat(phone, "var.hosts").tap();
+  const sentence = await phone.locator("#here .sentence", { hasText: "var.hosts" }).boundingBox();
+  const side = await phone.locator("aside").boundingBox();
+  assert.ok(sentence.y >= side.y, "The explanation is above the panel.");
+  assert.ok(sentence.y + sentence.height <= PHONE.viewport.height, "The explanation is below the screen.");
+});
+
+for (const [code, fix, value, marked = fix] of [
+  ["local.l.*.n[0]", "local.l[0].n", '"a"'],
+  ["upper(local.l[*].n[0])", "(local.l[*].n)[0]", '"a"'],
+  ["local.m[*].n", "values(local.m)[*].n", '["c"]'],
+  ['"n: ${local.l[*].n}"', 'join(", ", local.l[*].n)', '"a, b"', "join"],
+  ["local.l.*.n", "Ignore legacy-splat on this line", '["a", "b"]', "local.l.*.n"],
+]) {
+  test(`after "${fix}" is chosen for ${code}, the panel explains the whole expression`, async () => {
+    await setText(page, "");
+    await page.locator("#all", { hasText: "No findings" }).waitFor();
+    await setText(page, `l = [{ n = "a" }, { n = "b" }]\nm = { k = { n = "c" } }\nx = ${code}`);
+    await page.locator("#all li button").click();
+    await buttonOf(page, fix).click();
+    await page.locator("#all", { hasText: "No findings" }).waitFor();
+    assert.equal((await page.locator(".explained").allInnerTexts()).join(""), marked);
+    assert.equal(await page.locator("#here pre").first().innerText(), value);
+  });
+}
+
+test("the notice of a cut link is shown for as long as its text is", async (context) => {
+  const own = await openOwnPage(context, linkTo(HOSTS).slice(0, -20), NO_SERVER);
+  const notice = own.getByText("This link was cut off.");
+  const saveAndReload = async () => {
+    await buttonOf(own, "Copy link").click();
+    await buttonOf(own, "Copied").waitFor();
+    await own.reload();
+  };
+  await saveAndReload();
+  await notice.waitFor();
+  await pickExample(own, "Find a typo");
+  assert.equal(await notice.count(), 0);
+  await buttonOf(own, "Undo").click();
+  await saveAndReload();
+  await notice.waitFor();
+});
+
+test("a link shows the start of its text wherever it's cut off", async (context) => {
+  for (const missing of [20, 21, 22, 23]) {
+    const own = await openOwnPage(context, linkTo(HOSTS).slice(0, -missing), NO_SERVER);
+    assert.match(await own.locator("#notice:not(:empty)").innerText(), /^This link was cut off/);
+    assert.match(await editorOf(own).innerText(), /^locals \{\n  hosts/);
+  }
+});
+
+for (const [problem, clipboard] of Object.entries({
+  "refuses the clipboard": () => (navigator.clipboard.writeText = () => Promise.reject(new DOMException("", "NotAllowedError"))),
+  "has no clipboard": () => delete Navigator.prototype.clipboard,
+})) {
+  test(`if the browser ${problem}, the link is shown to be copied by hand`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await own.evaluate(`void (${clipboard})()`);
+    await setText(own, HOSTS);
+    await buttonOf(own, "Copy link").click();
+    const field = own.getByRole("textbox", { name: "Your browser didn't allow copying." });
+    await field.waitFor();
+    const selected = await own.evaluate(() => getSelection().toString());
+    const other = await openOwnPage(context, selected.replace(ADDRESS, ""), NO_SERVER);
+    assert.equal(await editorOf(other).innerText(), HOSTS);
+    await setText(own, "");
+    assert.equal(await field.count(), 0);
+  });
+}
+
+for (const [problem, serve] of Object.entries({
+  damaged: (route) => route.fulfill({ contentType: "application/wasm", body: "damaged" }),
+  missing: (route) => route.fulfill({ status: 404 }),
+})) {
+  test(`a ${problem} .wasm file gives an error, and "Try again" keeps the text`, async (context) => {
+    const files = { "pyodide.asm.wasm": serve };
+    const own = await openOwnPage(context, "", { files });
+    await own.locator("#status", { hasText: /The server has stopped: .*WebAssembly/ }).waitFor();
+    await setText(own, HOSTS);
+    delete files["pyodide.asm.wasm"];
+    await buttonOf(own, "Try again").click();
+    await own.locator("#here", { hasText: "legacy-splat" }).waitFor();
+  });
+}
+
+test("the server starts on a host that serves .gz files with `Content-Encoding: gzip`", async (context) => {
+  // A real server is needed, because the browser doesn't decode the answers that Playwright makes up.
+  const types = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".mjs": "text/javascript", ".wasm": "application/wasm" };
+  const host = createServer(({ url }, response) => {
+    response.setHeader("Content-Type", types[path.extname(url)] ?? "application/octet-stream");
+    if (url.endsWith(".gz")) {
+      response.setHeader("Content-Encoding", "gzip");
+    }
+    response.end(readFileSync(`${web}dist/playground${url}`));
+  });
+  await once(host.listen(0, "127.0.0.1"), "listening");
+  const own = await browser.newPage();
+  context.after(() => own.close().then(() => host.close()));
+  await own.goto(`http://127.0.0.1:${host.address().port}/index.html`);
+  await own.locator(".explained").waitFor({ timeout: 60_000 });
+});
+
+test("the list says how many findings it leaves out", async () => {
+  await setText(page, Array.from({ length: 130 }, (_, number) => `a${number} = var.a.*.id`).join("\n"));
+  await page.locator("#all", { hasText: "130 findings" }).waitFor();
+  assert.equal(await page.locator("#all li").count(), 100);
+  assert.match(await page.locator("#all").innerText(), /and 30 more$/);
 });
 
 test("in Node, the server reads the module's other files, and notices invalid UTF-8", async () => {

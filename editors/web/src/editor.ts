@@ -5,7 +5,7 @@ import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { type Diagnostic, lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { LSPClient, LSPPlugin, serverCompletion } from "@codemirror/lsp-client";
-import type { Extension } from "@codemirror/state";
+import type { ChangeSet, Extension, Text } from "@codemirror/state";
 import { EditorView, drawSelection, keymap, lineNumbers } from "@codemirror/view";
 import type { PublishDiagnosticsParams, TextEdit } from "vscode-languageserver-protocol";
 import { colors, hcl } from "./hcl";
@@ -18,6 +18,11 @@ const CAPABILITIES = {
     publishDiagnostics: { versionSupport: true },
   },
 };
+
+export interface Range {
+  from: number;
+  to: number;
+}
 
 export function createEditor(parent: HTMLElement, doc: string, worker: Worker, more: Extension): EditorView {
   const client = new LSPClient({
@@ -80,16 +85,30 @@ function showFindings(client: LSPClient, { uri, version, diagnostics }: PublishD
   return true;
 }
 
-/** Makes the edits of a code action. They can be undone at once. */
-export function applyEdits(view: EditorView, edits: readonly TextEdit[]): void {
+/** Makes the edits of a code action, and keeps the cursor on `expression`. The edits can be undone at once. */
+export function applyEdits(view: EditorView, edits: readonly TextEdit[], expression: Range | undefined): void {
   const plugin = LSPPlugin.get(view)!;
-  view.dispatch({
-    changes: edits.map(({ range, newText }) => ({
+  const changes = view.state.changes(
+    edits.map(({ range, newText }) => ({
       from: plugin.fromPosition(range.start),
       to: plugin.fromPosition(range.end),
       insert: newText,
     })),
-    scrollIntoView: true,
-    userEvent: "input.fix",
-  });
+  );
+  const selection = expression && { anchor: cursorAfter(changes, view.state.doc, expression) };
+  view.dispatch({ changes, selection, scrollIntoView: true, userEvent: "input.fix" });
+}
+
+/**
+ * Returns the position whose hover explains all of an expression, once `changes` are made to `doc`.
+ *
+ * That's the expression's end, because a reference is only explained up to the cursor.
+ * For example, the start of `local.l[0].n` explains `local.l`.
+ * A call such as `one(x[*].id)` is the exception, because only its name has a hover.
+ */
+function cursorAfter(changes: ChangeSet, doc: Text, expression: Range): number {
+  const start = changes.mapPos(expression.from, -1);
+  const end = changes.mapPos(expression.to, 1);
+  const isCall = changes.apply(doc).sliceString(start, end).endsWith(")");
+  return isCall ? start : end;
 }

@@ -14,7 +14,9 @@ export async function textIn(link: string): Promise<{ text: string; isWhole: boo
   let text = "";
   try {
     const base64 = link.slice(START.length).replaceAll("-", "+").replaceAll("_", "/");
-    const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    // Drop a single character at the end of a link that's cut off, because `atob` would reject the whole link.
+    const decodable = base64.length % 4 === 1 ? base64.slice(0, -1) : base64;
+    const bytes = Uint8Array.from(atob(decodable), (character) => character.charCodeAt(0));
     const original = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     const reader = original.pipeThrough(new TextDecoderStream()).getReader();
     for (let part = await reader.read(); !part.done; part = await reader.read()) {

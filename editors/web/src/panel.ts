@@ -6,7 +6,7 @@ import { type Extension, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, type Tooltip, hoverTooltip } from "@codemirror/view";
 import { highlightCode } from "@lezer/highlight";
 import type { CodeAction, Hover, MarkupContent } from "vscode-languageserver-protocol";
-import { applyEdits } from "./editor";
+import { type Range, applyEdits } from "./editor";
 import { colors, hcl } from "./hcl";
 
 const SHOWN_FINDINGS = 100;
@@ -33,8 +33,8 @@ const explained = StateField.define({
 
 type Children = (Node | string)[];
 
-/** Keeps `here` up to date with the cursor, and `all` with the findings. */
-export function panel(here: HTMLElement, all: HTMLElement): Extension {
+/** Keeps `here` up to date with the cursor, and `all` with the findings. Both scroll in `side`. */
+export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): Extension {
   let isAsking = false;
   let isOutdated = false;
 
@@ -51,6 +51,7 @@ export function panel(here: HTMLElement, all: HTMLElement): Extension {
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
         here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means, or to any expression to see its value."]));
         all.replaceChildren(...list(view));
+        side.scrollTo(0, 0); // `here` is out of view if the user has scrolled down to a fix or a finding.
       }
     }
   }
@@ -73,11 +74,6 @@ async function tooltip(view: EditorView, position: number): Promise<Tooltip | nu
 }
 
 // ---------------------------------------------------------------------------------- the questions
-
-interface Range {
-  from: number;
-  to: number;
-}
 
 /** A hover. `code` does the same as the expression, and `repair` is what was probably meant. */
 interface Meaning {
@@ -126,6 +122,14 @@ function findingsAt(view: EditorView, position: number): Diagnostic[] {
   return findings(view).filter(({ from, to }) => from <= position && position <= to);
 }
 
+/** Returns the smallest range that contains all of `ranges`, or undefined if there are none. */
+function spanning(ranges: Range[]): Range | undefined {
+  if (ranges.length === 0) {
+    return undefined;
+  }
+  return { from: Math.min(...ranges.map(({ from }) => from)), to: Math.max(...ranges.map(({ to }) => to)) };
+}
+
 // ------------------------------------------------------------------------------------- the answers
 
 function* messages(view: EditorView, position: number): Generator<HTMLElement> {
@@ -135,7 +139,7 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
 }
 
 /** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
-function* explanation({ sentence = "", code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
+function* explanation({ range, sentence = "", code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
   const isSame = repair === undefined && !sentence.endsWith(":");
   const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
   const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
@@ -162,20 +166,22 @@ function* explanation({ sentence = "", code, repair, results = [] }: Meaning, vi
     yield element("h2", "", ...inline(repair.label));
     yield element("pre", "", colored(repair.code));
   }
+  const expression = spanning(range ? [range, ...findingsAt(view, position)] : findingsAt(view, position));
   for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
     if (group.length > 0) {
       yield element("h2", "", heading);
-      yield buttons(view, group);
+      yield buttons(view, group, group === ignores ? undefined : expression);
     }
   }
 }
 
-function buttons(view: EditorView, actions: CodeAction[]): HTMLElement {
+/** Returns a button for each action. `expression` is the code that the panel goes on explaining after an action. */
+function buttons(view: EditorView, actions: CodeAction[], expression: Range | undefined): HTMLElement {
   const { doc } = view.state;
   const entries = actions.map(({ title, edit }) => {
     const apply = (): void => {
       if (view.state.doc === doc) { // Otherwise, there are new buttons in a moment.
-        applyEdits(view, Object.values(edit!.changes!).flat());
+        applyEdits(view, Object.values(edit!.changes!).flat(), expression);
       }
     };
     return element("li", "", button(view, apply, ...inline(title.replace(/^Use /, ""))));
@@ -192,6 +198,9 @@ function* list(view: EditorView): Generator<HTMLElement> {
     return element("li", severity, button(view, show, line, element("span", "", ...withoutReplacement(message))));
   });
   yield element("ol", "", ...entries);
+  if (found.length > SHOWN_FINDINGS) {
+    yield element("p", "", `… and ${found.length - SHOWN_FINDINGS} more`);
+  }
 }
 
 /** Returns a message without the replacement at its end, which has a button. */
