@@ -78,6 +78,14 @@ def test_the_sdist_has_the_same_page_as_the_wheel(metadata):
     assert info.get_payload() == metadata.get_payload()
 
 
+def test_the_wheel_declares_the_license_of_the_provider_tables(metadata):
+    assert metadata["License-Expression"] == "MIT AND MPL-2.0"
+    notices = [
+        read(WHEEL, f"splat_ls-{__version__}.dist-info/licenses/{name}") for name in metadata.get_all("License-File")
+    ]
+    assert any("https://www.mozilla.org/MPL/2.0/" in notice for notice in notices)
+
+
 def test_the_page_on_pypi_installs_the_package_by_name(metadata):
     assert "uv tool install splat-ls" in metadata.get_payload()
     assert "uv tool install ." not in metadata.get_payload()
@@ -112,6 +120,15 @@ def test_the_server_in_the_extension_works(tmp_path):
         answer = server.stdout.read().split(b"\r\n")[-1]
     assert header.startswith(b"Content-Length")
     assert json.loads(answer)["result"]["serverInfo"] == {"name": "splat-ls", "version": __version__}
+
+
+def test_neither_server_in_the_extension_has_the_mpl_licensed_tool_of_lark():
+    with ZipFile(VSIX) as files:
+        for_python = files.namelist()
+    for_node = json.loads(read(VSIX, "extension/node/files.json"))
+    for paths in (for_python, for_node):
+        assert any(path.endswith("/lark/indenter.py") for path in paths)
+        assert not any(path.endswith("/lark/tools/standalone.py") for path in paths)
 
 
 @pytest.mark.parametrize(
