@@ -62,6 +62,8 @@ output "id" { value = %s }
     [
         "one([f$0or u in local.admins : u.name])",
         "{ admin = one([f$0or u in local.admins : u.name]) }",
+        'concat(["a"], [one([f$0or u in local.admins : u.name])])',
+        "tolist([one([f$0or u in local.admins : u.name])])",
         'var.on ? "" : one([f$0or u in local.admins : u.name])',
         'coalesce(one(local.admins[$0*].name), "nobody")',
         'templatefile("names.tftpl", { names = [f$0or u in local.users : u.name] })',
