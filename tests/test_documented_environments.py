@@ -83,7 +83,6 @@ def test_a_failure_in_dev_alone_fails_the_job(options):
 
 @each_shell
 def test_a_missing_baseline_fails_the_job(options):
-    # Without `--strict`, the job would create the baseline, which accepts every finding from then on.
     Path("baseline-prod.json").unlink()
     assert run(JOB, options).returncode == 1
     assert not Path("baseline-prod.json").exists()
@@ -109,7 +108,7 @@ def test_a_second_root_module_is_checked_with_its_own_environments():
     write(Path(), {"app/bootstrap/main.tf": bootstrap, "app/bootstrap/test.tfvars": 'zones = ["a"]\n'})
     assert "With dev.tfvars" in run(JOB).stdout
     (option,) = re.findall(r"add `(--extend-exclude .+?)`", SECTION)
-    assert run(JOB.replace("--strict", f"--strict {option}")).returncode == 0
+    assert run(JOB.replace("check app", f"check app {option}")).returncode == 0
     step = run(SECOND_ROOT)
     assert step.returncode == 1
     assert "With test.tfvars, `var.zones` has no `[1]`" in step.stdout

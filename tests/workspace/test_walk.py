@@ -93,7 +93,9 @@ exec "$REAL_GIT" "$@"
 
 
 def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    write(repository, {"a.tf": "", "a.tofu": "", "m/b.tf": "", "m/b.tofu": "", "m/c.local.tf": ""})
+    code = ["a.tf", "a.tofu", "m/b.tf", "m/b.tofu"]
+    others = ["a.tftest.hcl", "a.tfvars", "a.tfvars.json", "m/b.tftest.hcl", "m/b.tfvars", "m/b.tfvars.json"]
+    write(repository, dict.fromkeys([*code, *others, "m/c.local.tf"], ""))
     # On Windows, the script isn't found, because its name has no extension. The real Git answers there.
     programs = repository.with_name("bin")
     write(programs, {"git": EXPANDING_GIT})
@@ -102,7 +104,8 @@ def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monke
     monkeypatch.setenv("PATH", str(programs), prepend=os.pathsep)
     monkeypatch.chdir(repository)
     # Only Git knows the global ignore file, so the absence of c.local.tf shows that Git has answered.
-    assert walked(repository) == ["a.tf", "a.tofu", "m/b.tf", "m/b.tofu"]
+    found = walk(str(repository), is_excluded=lambda _: False, is_wanted=lambda _: True)
+    assert {Path(path).relative_to(repository).as_posix() for path in found} == {*code, *others}
 
 
 def test_tracked_files_are_never_ignored(repository: Path) -> None:
