@@ -25,14 +25,11 @@ class InvalidSyntax(SyntaxRule):
     file is encrypted, or is a template for another tool, add it to the `exclude` setting.
 
     Code that's pasted from a web page often has no-break spaces, curly quotes or long dashes. These are only allowed in
-    strings and comments. The message names the character, as in "Unexpected no-break space (U+00A0)". A block may have
-    more of them than are reported, so use your editor's search to find them all.
+    strings and comments.
 
     A syntax error usually makes `check` exit with 1, like any other finding. But an error can also keep
     splat-ls from reading a splat, as the missing comma does in `join("," x[*].id)`. `check` then exits with 2, even if
     you ignore this rule.
-
-    Editors show syntax errors once you stop typing, unless terraform-ls or tofu-ls already does that for the file.
 
     `fix` changes nothing in an expression that has a `syntax-error`, but it still fixes the rest of the file.
     """

@@ -26,8 +26,6 @@ class DuplicateName(NameRule):
     rule off for the folder. Give the folder a `.splat-ls.toml`, and write `duplicate-name = "off"` under `[rules]`.
 
     The new file replaces the `.splat-ls.toml` of any parent folder, so copy the settings that you need from there.
-    Make the paths in `exclude` relative to the new file. For example, in the folder `app`, change `app/vendor` to
-    `./vendor`.
 
     `fix` changes nothing, even with `--unsafe`.
     """
