@@ -426,6 +426,15 @@ test("on a phone, the explanation of a tapped splat is in view", async (context)
   assert.ok(sentence.y + sentence.height <= PHONE.viewport.height, "The explanation is below the screen.");
 });
 
+test("the panel keeps its scroll position when a finding arrives", async () => {
+  await setText(page, Array.from({ length: 40 }, (_, number) => `a${number} = var.a.*.id\n`).join(""));
+  await page.locator("#all", { hasText: "40 findings" }).waitFor();
+  await page.keyboard.type("b = var.b.*.id"); // The server reports a new finding after a pause in typing.
+  await page.locator("aside").evaluate((side) => side.scrollTo(0, 500));
+  await page.locator("#all", { hasText: "41 findings" }).waitFor();
+  assert.notEqual(await page.locator("aside").evaluate((side) => side.scrollTop), 0);
+});
+
 for (const [code, fix, value, marked = fix] of [
   ["local.l.*.n[0]", "local.l[0].n", '"a"'],
   ["upper(local.l[*].n[0])", "(local.l[*].n)[0]", '"a"'],

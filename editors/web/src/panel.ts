@@ -51,13 +51,17 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
         here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means, or to any expression to see its value."]));
         all.replaceChildren(...list(view));
-        side.scrollTo(0, 0); // `here` is out of view if the user has scrolled down to a fix or a finding.
       }
     }
   }
 
   const listener = EditorView.updateListener.of(({ view, docChanged, selectionSet, transactions }) => {
     const hasFindings = transactions.some(({ effects }) => effects.some((effect) => effect.is(setDiagnosticsEffect)));
+    // Scroll up to `here` after an edit or a move of the cursor, because the user may have scrolled down to a fix.
+    // Don't scroll for new findings, because they can arrive while the user reads the list.
+    if (docChanged || selectionSet) {
+      side.scrollTo(0, 0);
+    }
     if (docChanged || selectionSet || hasFindings) {
       void update(view);
     }
