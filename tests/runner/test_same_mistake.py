@@ -9,7 +9,8 @@ from tests.support.baselines import UPDATE
 ONE_INSTANCE = 'resource "terraform_data" "a" { count = 1 }\n'
 SWITCH = 'variable "on" { default = %s }\nresource "terraform_data" "a" { count = var.on ? 1 : 0 }\n'
 KEYED = 'resource "terraform_data" "a" { for_each = toset(["x"]) }\n'
-REMOTE_CALL = 'module "net" { source = "org/net/aws" }\n'
+REMOTE_CALL = 'module "net" { source = "org/net/aws" }\nlocals { subnets = module.net.subnets }\n'
+REPEATED_CALL = 'module "net" {\n  source = "org/net/aws"\n  %s\n}\n'
 INSTALLED = {
     ".terraform/modules/modules.json": json.dumps(
         {"Modules": [{"Key": "net", "Source": "registry.terraform.io/org/net/aws", "Dir": ".terraform/modules/net"}]}
@@ -59,6 +60,7 @@ def test_after_fix(splat_ls, way, index, code):
         ('input = "id-${module.net.subnets[*].id}"', "splat-in-string"),
         ('input = join(",", [module.net.subnets[*].id])', "bracketed-splat"),
         ("for_each = module.net.subnets[*].id", "for-each-list"),
+        ("for_each = local.subnets[*].id", "for-each-list"),
     ],
 )
 def test_after_init(splat_ls, way, argument, code):
@@ -91,13 +93,34 @@ def test_after_the_default_of_a_switch_has_changed(splat_ls, way, default, code,
             KEYED,
             "wrong-instance-key",
         ),
+        (ONE_INSTANCE, 'input = concat(terraform_data.a[0].id, ["b"])', "type-mismatch", KEYED, "wrong-instance-key"),
+        (
+            REPEATED_CALL % "count = 2",
+            "for_each = module.net[*].id",
+            "for-each-list",
+            REPEATED_CALL % 'for_each = toset(["a"])',
+            "map-splat",
+        ),
     ],
-    ids=["count becomes for_each", "a type changes", "a block gains instances"],
+    ids=["a switch gets for_each", "a type changes", "a block gains instances", "count becomes for_each", "in a call"],
 )
 def test_a_new_mistake_on_the_line_is_shown(splat_ls, way, before, argument, code, after, new_code):
     accept(splat_ls, way, before, argument, code)
     splat_ls.write({"declarations.tf": after})
     assert new_code in codes(splat_ls, "--baseline old.json")
+
+
+def test_init_moves_no_finding_about_a_local_module(splat_ls):
+    use = 'output "o" { value = "id-${module.net.subnets[*].id}" } # splat-ls: ignore[splat-in-string]\n'
+    splat_ls.write({"main.tf": 'module "net" { source = "./net" }\n' + use})
+    splat_ls.write({"net/main.tf": INSTALLED[".terraform/modules/net/main.tf"]})
+    assert codes(splat_ls) == ["map-splat"]
+
+
+def test_a_map_splat_before_init(splat_ls):
+    block = 'resource "terraform_data" "a" {\n  for_each = module.net.subnets\n  input    = each.value.id\n}\n'
+    splat_ls.write({"main.tf": REMOTE_CALL + block + 'output "o" { value = module.net.subnets[*].id }\n'})
+    assert codes(splat_ls) == ["map-splat"]
 
 
 def test_a_setting_follows_no_move(splat_ls):
