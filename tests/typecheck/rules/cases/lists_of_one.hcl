@@ -102,6 +102,14 @@ locals { a = join(",", [one(terraform_data.maybe[*].id), var.names, "a", local.i
 #> unsafe: Use `concat(terraform_data.maybe[*].id, var.names, ["a"], local.id[*])`
 #> unsafe: Use `flatten([one(terraform_data.maybe[*].id), var.names, "a", local.id])`
 
+### `concat` gets no brackets around an item that's null in the plan
+variable "create" { default = false }
+locals { group = var.create ? "sg-1" : null }
+locals { a = join(",", [local.group, var.names, "a"]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat(local.group[*], var.names, ["a"])`
+#> unsafe: Use `flatten([local.group, var.names, "a"])`
+
 ### The argument of `one(x...)` isn't the list
 locals { lists = [["b"]] }
 locals { a = concat(one(local.lists...), ["a"]) }
