@@ -101,7 +101,7 @@ def reading(*names):
     return 'variable "site" {}\n' + "".join(outputs)
 
 
-@pytest.mark.parametrize("accepted", [("zone", "name"), ("name", "zone"), ("szie", "name")])
+@pytest.mark.parametrize("accepted", [("zone", "name"), ("name", "zone"), ("szie", "name"), ("name", "szie")])
 def test_an_accepted_finding_at_a_call_hides_no_typo_in_the_module(splat_ls, accepted):
     splat_ls.write({"main.tf": SITE_CALL, "web/main.tf": reading(*accepted)})
     assert splat_ls(UPDATE).out == "Wrote 1 finding to old.json.\n"

@@ -83,8 +83,9 @@ def failing_code(use: Report) -> str:
     finding = use.finding
     # For a failure in a child module, name the call, because the underline moves between `source` and the arguments.
     # For example, if two switches are off, `source` is underlined. Once one is on, the other's argument is underlined.
+    # Add a misspelled name, because one argument can have a finding for each typo.
     if isinstance(finding.origin, FailingCode):
-        return f"module.{finding.origin.calls[0]}"
+        return f"module.{finding.origin.calls[0]} {finding.typo_in_module or ''}".rstrip()
     if finding.cause or finding.as_cause:
         return use.document.text[finding.span.start : finding.span.end].partition("\n")[0]
     # A finding without a cause stores no code, because there are no causes to tell apart.

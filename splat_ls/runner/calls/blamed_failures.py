@@ -49,6 +49,11 @@ class BlamedFailure(Record):
         is_short_splat = site.provenance is not None and not site.failure.kind.is_about_type
         return is_absence(site) or is_short_splat
 
+    @property
+    def typo(self) -> str | None:
+        """The name of the attribute that the failing code reads, if the value only has a very similar one."""
+        return self.failure.site.name if self.failure.site.is_typo else None
+
     def site_in(self, caller: Module) -> FailureSite:
         """Returns the failure's site, evaluated with the values that `caller` passes. Placeholders are unknown."""
         inner = self.failure.attribute
