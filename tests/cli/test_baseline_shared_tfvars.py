@@ -58,3 +58,11 @@ def test_an_entry_stays_if_the_run_does_not_read_the_file(splat_ls):
     splat_ls(f"{UPDATE} app --var-file {SHARED}")
     splat_ls(UPDATE)
     assert [entry["path"] for entry in entries(splat_ls)] == [SHARED]
+
+
+@pytest.mark.parametrize("damage", [{"db/main.tf": "locals {\n" + MODULE}, {"db/override.tf": "}\n"}])
+def test_the_entry_of_a_broken_module_stays(splat_ls, update, damage):
+    splat_ls.write({"app/main.tf": ANY_TYPE, "db/main.tf": MODULE})
+    assert update("app db") == [SHARED]
+    splat_ls.write(damage)
+    assert update("app") == [SHARED]

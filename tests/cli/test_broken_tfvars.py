@@ -28,11 +28,10 @@ def test_the_finding(splat_ls):
     splat_ls.write({"prod.tfvars": BROKEN})
     ran = splat_ls("check")
     assert (ran.status, ran.err) == (1, "")
-    assert ran.out.splitlines() == [
-        "prod.tfvars:2:1: error[syntax-error]: Can't parse this value. To skip this file, add it to `exclude`",
-        "",
-        "1 finding in 1 file. 1 file couldn't be read in full.",
-    ]
+    finding, _, summary = ran.out.splitlines()
+    assert finding.startswith("prod.tfvars:2:1: error[syntax-error]: ")
+    assert finding.endswith("Can't parse this value. To skip this file, add it to the `exclude` setting")
+    assert summary == "1 finding in 1 file. 1 file couldn't be read in full."
 
 
 @pytest.mark.parametrize(
@@ -45,6 +44,8 @@ def test_the_finding(splat_ls):
         ("prod.tfvars", "z\0o\0n\0e\0s\0"),
         ("prod.tfvars", 'zones = ["a"]\n' + REMOTE_BACKEND),
         ("backend.auto.tfvars", REMOTE_BACKEND),
+        ("backend.tfvars", 'bucket = "state\n'),
+        ("prod.tfvars", 'key = "a"\nzones ["a"]\n'),
     ],
 )
 def test_each_kind_of_broken_file(splat_ls, name, text):
@@ -81,9 +82,10 @@ def test_a_baseline_accepts_the_file_until_it_is_repaired(splat_ls):
     assert splat_ls("check --baseline old.json --strict").status == 2
     splat_ls.write({"prod.tfvars": BROKEN})
     assert found(splat_ls, "--baseline old.json") == [("prod.tfvars", "syntax-error")]
-    splat_ls.write({"example.tfvars": 'zones = ["a"]', "prod.tfvars": 'zones = ["a"]'})
     splat_ls(UPDATE)
-    assert entries(splat_ls) == []
+    splat_ls.write({"prod.tfvars": 'zones = ["a"]'})
+    splat_ls(UPDATE)
+    assert [entry["path"] for entry in entries(splat_ls)] == ["example.tfvars"]
 
 
 @pytest.mark.parametrize("name", ["full", "concise", "json", "sarif", "github", "gitlab"])
