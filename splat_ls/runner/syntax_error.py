@@ -24,13 +24,6 @@ class InvalidSyntax(SyntaxRule):
     A tfvars file that doesn't parse is reported too, and so is one that has a reference or a function call. If that
     file is encrypted, or is a template for another tool, add it to the `exclude` setting.
 
-    Code that's pasted from a web page often has no-break spaces, curly quotes or long dashes. These are only allowed in
-    strings and comments.
-
-    A syntax error usually makes `check` exit with 1, like any other finding. But an error can also keep
-    splat-ls from reading a splat, as the missing comma does in `join("," x[*].id)`. `check` then exits with 2, even if
-    you ignore this rule.
-
     `fix` changes nothing in an expression that has a `syntax-error`, but it still fixes the rest of the file.
     """
 
