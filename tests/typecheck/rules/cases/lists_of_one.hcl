@@ -99,16 +99,21 @@ resource "other_thing" "this" {
 locals { id = one(terraform_data.maybe[*].id) }
 locals { a = join(",", [one(terraform_data.maybe[*].id), var.names, "a", local.id]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `concat(terraform_data.maybe[*].id, var.names, ["a"], local.id[*])`
-#> unsafe: Use `flatten([one(terraform_data.maybe[*].id), var.names, "a", local.id])`
+#> manual: Use `concat(terraform_data.maybe[*].id, var.names, ["a"], local.id[*])`
+#> manual: Use `flatten([one(terraform_data.maybe[*].id), var.names, "a", local.id])`
 
-### `concat` gets no brackets around an item that's null in the plan
+locals { a = join(",", [one(terraform_data.maybe[*].id), var.names]) }
+#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat(terraform_data.maybe[*].id, var.names)`
+#> unsafe: Use `flatten([one(terraform_data.maybe[*].id), var.names])`
+
+### Near miss: `concat` keeps an item that the author has put in the list, even if it's null in the plan
 variable "create" { default = false }
 locals { group = var.create ? "sg-1" : null }
-locals { a = join(",", [local.group, var.names, "a"]) }
-#>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
-#> unsafe: Use `concat(local.group[*], var.names, ["a"])`
-#> unsafe: Use `flatten([local.group, var.names, "a"])`
+locals { a = compact([local.group, var.names]) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `concat([local.group], var.names)`
+#> unsafe: Use `flatten([local.group, var.names])`
 
 ### The argument of `one(x...)` isn't the list
 locals { lists = [["b"]] }
