@@ -61,11 +61,21 @@ def test_after_fix(splat_ls, way, index, code):
         ('input = join(",", [module.net.subnets[*].id])', "bracketed-splat"),
         ("for_each = module.net.subnets[*].id", "for-each-list"),
         ("for_each = local.subnets[*].id", "for-each-list"),
+        ('input = "id-${try(module.net.subnets, {})[*].id}"', "splat-in-string"),
     ],
 )
 def test_after_init(splat_ls, way, argument, code):
     accept(splat_ls, way, REMOTE_CALL, argument, code)
     splat_ls.write(INSTALLED)
+    assert_moved_but_hidden(splat_ls, "map-splat")
+
+
+@each_way
+def test_after_init_has_installed_a_module_that_a_local_one_calls(splat_ls, way):
+    splat_ls.write({"wrapper/main.tf": REMOTE_CALL + 'output "subnets" { value = local.subnets }\n'})
+    call = 'module "wrapper" { source = "./wrapper" }\n'
+    accept(splat_ls, way, call, "for_each = module.wrapper.subnets[*].id", "for-each-list")
+    splat_ls.write({path: text.replace('"Key": "net"', '"Key": "wrapper.net"') for path, text in INSTALLED.items()})
     assert_moved_but_hidden(splat_ls, "map-splat")
 
 
