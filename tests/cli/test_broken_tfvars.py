@@ -117,8 +117,9 @@ def test_a_file_that_is_only_too_large_for_us_is_no_finding(splat_ls):
 
 
 @pytest.mark.parametrize("name", ["backend.tfvars", "backends/prod.tfvars", "remote.tfvars"])
-def test_a_backend_may_have_a_block(splat_ls, name):
-    splat_ls.write({name: REMOTE_BACKEND})
+@pytest.mark.parametrize("text", [REMOTE_BACKEND, '\ufeffworkspaces { name = "prod" }\r\n'])
+def test_a_backend_may_have_a_block(splat_ls, name, text):
+    splat_ls.write({name: text, "other.tf": 'variable "organization" {}\n'})
     ran = splat_ls("check --strict")
     assert (ran.status, ran.out, ran.err) == (0, "No findings in 2 files.\n", "")
     assert splat_ls(f"check --modules {name}").status == 0

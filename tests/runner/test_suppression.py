@@ -20,6 +20,8 @@ from tests.support.findings import findings_of
         ("splat-ls: ignore LEGACY-INDEX", ["legacy-splat", "legacy-index"]),
         ("splat-ls: ignore until the upgrade", []),
         ("splat-ls: ignore known-issue", []),
+        ("splat-ls: ignore -- map-splat is wrong here", []),
+        ("splat-ls: ignore # map-splat is wrong here", []),
         ("splat-ls: ignore: legacy code", []),
         ("splat-ls: ignore (the map-splat is intended)", []),
         ("splat-ls: ignore[]", []),

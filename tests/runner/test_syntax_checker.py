@@ -90,7 +90,7 @@ def test_snippets_pass(splat_ls, snippet):
 def test_an_argument_outside_of_any_block(splat_ls):
     ran = splat_ls("check - --format concise", "locals = {\n  a = 1\n}\n")
     assert (ran.status, ran.err) == (1, "")
-    assert ran.out.startswith("stdin.tf:1:1: error[syntax-error]: Expected a block, not an argument")
+    assert ran.out.startswith("stdin.tf:1:1: error[syntax-error]: Expected a block, not an argument. Remove the `=`")
 
 
 def test_a_block_that_lacks_a_line_break_is_still_checked_and_fixed(splat_ls):
