@@ -66,3 +66,11 @@ def test_the_entry_of_a_broken_module_stays(splat_ls, update, damage):
     assert update("app db") == [SHARED]
     splat_ls.write(damage)
     assert update("app") == [SHARED]
+
+
+def test_a_repaired_syntax_error_is_dropped_despite_a_broken_module(splat_ls):
+    splat_ls.write({".splat-ls.toml": f'var-files = ["../{SHARED}"]', "app/main.tf": MODULE, "db/main.tf": "locals {"})
+    for text, count in (("disk = {", 1), ("disk = {}", 0)):
+        splat_ls.write({SHARED: text})
+        splat_ls(f"{UPDATE} app")
+        assert len(entries(splat_ls)) == count
