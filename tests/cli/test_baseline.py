@@ -97,12 +97,8 @@ def test_an_update_neither_drops_nor_doubles_the_entries_of_a_partly_checked_fil
     splat_ls.write({"a.tf": OLD + OLD})
     splat_ls(UPDATE)
     splat_ls.write({"a.tf": OLD + OLD.replace(".id", "id")})
-    assert splat_ls(UPDATE).status == 2
-    assert entries(splat_ls) == [
-        ("a.tf", "duplicate-name", 1),
-        ("a.tf", "legacy-splat", 2),
-        ("a.tf", "syntax-error", 1),
-    ]
+    assert splat_ls(UPDATE).status == 1
+    assert entries(splat_ls) == [("a.tf", "duplicate-name", 1), ("a.tf", "legacy-splat", 2)]
 
 
 def test_an_update_keeps_findings_below_the_level(splat_ls):

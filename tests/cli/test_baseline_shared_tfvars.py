@@ -68,9 +68,9 @@ def test_the_entry_of_a_broken_module_stays(splat_ls, update, damage):
     assert update("app") == [SHARED]
 
 
-def test_a_repaired_syntax_error_is_dropped_despite_a_broken_module(splat_ls):
-    splat_ls.write({".splat-ls.toml": f'var-files = ["../{SHARED}"]', "app/main.tf": MODULE, "db/main.tf": "locals {"})
-    for text, count in (("disk = {", 1), ("disk = {}", 0)):
-        splat_ls.write({SHARED: text})
-        splat_ls(f"{UPDATE} app")
-        assert len(entries(splat_ls)) == count
+def test_each_of_several_files_keeps_the_entry_of_another_module(splat_ls):
+    splat_ls.write({"app/main.tf": ANY_TYPE, "db/main.tf": MODULE, "vars/a.tfvars": TYPO, "vars/b.tfvars": TYPO})
+    for name in "ab":
+        splat_ls(f"{UPDATE} db --var-file vars/{name}.tfvars")
+    splat_ls(f"{UPDATE} app --var-file vars/a.tfvars --var-file vars/b.tfvars")
+    assert [entry["path"] for entry in entries(splat_ls)] == ["vars/a.tfvars", "vars/b.tfvars"]

@@ -1,4 +1,4 @@
-"""A tfvars file that doesn't parse is an ordinary finding, and never quoted."""
+"""A tfvars file that doesn't parse is an ordinary finding, however the check reaches it."""
 
 import json
 from pathlib import Path
@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from splat_ls.workspace.files import MAX_SIZE
-from tests.support.baselines import UPDATE, entries
 
 MAIN = 'variable "zones" { default = ["a"] }\noutput "first" { value = var.zones[0] }\n'
 BROKEN = '# The zones.\nzones = ["hunter2" "b"]\n'
@@ -51,9 +50,10 @@ def test_the_finding(splat_ls):
 def test_each_kind_of_broken_file(splat_ls, name, text):
     splat_ls.write({name: text})
     assert found(splat_ls) == [(Path(name).name, "syntax-error")]
-    for arguments in ("--strict", name, f"{name} --exit-zero"):
-        ran = splat_ls(f"check --format json {arguments}")
-        assert (ran.status, json.loads(ran.out), ran.err.count(name)) == (2, [], 1)
+    for arguments in ("--strict", "--select splat", name, f"--modules {name}", Path(name).parent):
+        assert splat_ls(f"check {arguments}") == splat_ls("check")
+    assert splat_ls("check").status == 1
+    assert splat_ls(f"check {name} --exit-zero").status == 0
     assert splat_ls(f"check --strict --exclude {name}").status == 0
 
 
@@ -62,39 +62,52 @@ def test_a_listed_file_with_any_name(splat_ls):
     assert found(splat_ls) == [("prod.vars", "syntax-error")]
 
 
-@pytest.mark.parametrize("option", ["--exit-zero", "--ignore syntax-error", "--select splat", "--exclude prod.tfvars"])
-def test_an_option_lets_the_check_pass(splat_ls, option):
+@pytest.mark.parametrize("option", ["--exit-zero", "--ignore syntax-error", "--exclude prod.tfvars"])
+@pytest.mark.parametrize("paths", [".", "prod.tfvars"])
+def test_an_option_lets_the_check_pass(splat_ls, option, paths):
     splat_ls.write({"prod.tfvars": BROKEN})
-    assert splat_ls(f"check {option}").status == 0
+    assert splat_ls(f"check {option} {paths}").status == 0
 
 
-@pytest.mark.parametrize("option", ["--ignore syntax-error", "--select splat"])
-def test_the_file_is_still_named_without_its_finding(splat_ls, option):
+@pytest.mark.parametrize("folder", ["app", "vars"])
+@pytest.mark.parametrize("hiding", ['rules.syntax-error = "off"', 'exclude = ["prod.tfvars"]'])
+def test_the_settings_of_the_file_or_of_its_module_hide_the_finding(splat_ls, folder, hiding):
+    Path("main.tf").unlink()
+    Path("other.tf").unlink()
+    listing = 'var-files = ["../vars/prod.tfvars"]\n'
+    splat_ls.write({"app/main.tf": MAIN, "app/.splat-ls.toml": listing, "vars/prod.tfvars": BROKEN})
+    assert found(splat_ls, "app") == [("prod.tfvars", "syntax-error")]
+    splat_ls.write({f"{folder}/.splat-ls.toml": listing + hiding})
+    assert splat_ls("check app").status == splat_ls("check vars/prod.tfvars").status == 0
+
+
+def test_a_module_without_variables_reads_the_file_too(splat_ls):
+    splat_ls.write({"main.tf": "locals { a = 1 }", "prod.tfvars": BROKEN})
+    assert found(splat_ls) == found(splat_ls, "prod.tfvars") == [("prod.tfvars", "syntax-error")]
+
+
+@pytest.mark.parametrize(
+    ("name", "options"),
+    [("tests/prod.tfvars", ""), ("prod.tfvars", "--var-file dev.tfvars"), ("prod.tfvars", "--exclude '*.tf'")],
+)
+def test_a_named_file_that_no_checked_module_reads_is_an_error(splat_ls, name, options):
+    splat_ls.write({name: BROKEN, "dev.tfvars": 'zones = ["a"]'})
+    ran = splat_ls(f"check {name} {options}")
+    assert ran.status == 2
+    assert f"error: {name}:2: Can't parse this value" in ran.err
+
+
+def test_the_file_is_still_named_without_its_finding(splat_ls):
     splat_ls.write({"prod.tfvars": BROKEN})
-    assert splat_ls(f"check {option}").err.startswith("warning: prod.tfvars:2: Can't parse this value")
+    assert splat_ls("check --ignore syntax-error").err.startswith("warning: prod.tfvars:2: Can't parse this value")
 
 
-def test_a_baseline_accepts_the_file_until_it_is_repaired(splat_ls):
-    splat_ls.write({"example.tfvars": BROKEN})
-    splat_ls(UPDATE)
-    assert "hunter2" not in splat_ls.read("old.json")
-    assert splat_ls("check --baseline old.json").status == 0
-    assert splat_ls("check --baseline old.json --strict").status == 2
-    splat_ls.write({"prod.tfvars": BROKEN})
-    assert found(splat_ls, "--baseline old.json") == [("prod.tfvars", "syntax-error")]
-    splat_ls(UPDATE)
-    splat_ls.write({"prod.tfvars": 'zones = ["a"]'})
-    splat_ls(UPDATE)
-    assert [entry["path"] for entry in entries(splat_ls)] == ["example.tfvars"]
-
-
-@pytest.mark.parametrize("name", ["full", "concise", "json", "sarif", "github", "gitlab"])
-def test_no_format_quotes_the_file(splat_ls, name):
-    splat_ls.write({"prod.tfvars": BROKEN})
-    ran = splat_ls(f"check --format {name}")
-    assert ran.status == 1
-    assert "prod.tfvars" in ran.out
-    assert "hunter2" not in ran.out + ran.err
+@pytest.mark.parametrize("arguments", [".", "--modules app/main.tf"])
+def test_a_file_is_reported_once_for_all_links(splat_ls, arguments):
+    splat_ls.write({"vars/prod.tfvars": BROKEN, "app/main.tf": MAIN, "other.tf": 'module "app" { source = "./app" }'})
+    Path("terraform.tfvars").symlink_to(Path("vars/prod.tfvars"))
+    Path("app/terraform.tfvars").symlink_to(Path("../vars/prod.tfvars"))
+    assert [code for _, code in found(splat_ls, arguments)] == ["syntax-error"]
 
 
 def test_a_file_is_reported_once_for_all_links_and_workers(splat_ls):
@@ -113,7 +126,7 @@ def test_fix_works_beside_the_file(splat_ls):
 
 def test_a_file_that_is_only_too_large_for_us_is_no_finding(splat_ls):
     splat_ls.write({"prod.tfvars": " " * (MAX_SIZE + 1)})
-    assert [splat_ls(command).status for command in ("check", "check --strict")] == [0, 2]
+    assert [splat_ls(command).status for command in ("check", "check --strict", "check prod.tfvars")] == [0, 2, 2]
 
 
 @pytest.mark.parametrize("name", ["backend.tfvars", "backends/prod.tfvars", "remote.tfvars"])
@@ -134,7 +147,7 @@ def test_a_block_in_place_of_a_variable_is_no_backend(splat_ls):
 @pytest.mark.parametrize(
     ("name", "settings"), [("z.auto.tfvars", ""), ("secrets.tfvars", 'var-files = ["secrets.tfvars"]')]
 )
-def test_an_excluded_file_that_cannot_be_read_counts_as_absent(splat_ls, name, settings, text):
+def test_an_excluded_file_that_cannot_be_read_leaves_the_other_values(splat_ls, name, settings, text):
     splat_ls.write({"terraform.tfvars": "zones = []\n", name: text})
     splat_ls.write({".splat-ls.toml": f'exclude = ["{name}"]\n{settings}'})
     ran = splat_ls("check --strict --format concise")
@@ -143,3 +156,33 @@ def test_an_excluded_file_that_cannot_be_read_counts_as_absent(splat_ls, name, s
 
     splat_ls.write({name: 'zones = ["decrypted"]\n'})
     assert splat_ls("check --strict").status == 0
+
+
+@pytest.mark.parametrize("text", [ENCRYPTED, BROKEN])
+def test_an_excluded_file_that_cannot_be_read_may_replace_a_default(splat_ls, text):
+    code = 'variable "names" {\n  type = list(string)\n  default = null\n}\nlocals { a = length(var.names) }\n'
+    splat_ls.write({"other.tf": code, ".splat-ls.toml": 'exclude = ["secrets.auto.tfvars"]'})
+    assert found(splat_ls) == [("other.tf", "fails-by-default")]
+    splat_ls.write({"secrets.auto.tfvars": text})
+    ran = splat_ls("check --strict")
+    assert (ran.status, ran.out, ran.err) == (0, "No findings in 2 files. 1 file couldn't be read in full.\n", "")
+    assert splat_ls("fix --unsafe --diff").status == 0
+    assert splat_ls("explain var.names").err == ""
+
+
+def test_a_value_that_sops_has_encrypted_is_unknown(splat_ls):
+    secret = "ENC[AES256_GCM,data:Aw==,iv:AAAA,tag:AAAA,type:float]"
+    code = """
+variable "size" { type = number }
+variable "names" { type = set(string) }
+variable "disk" { type = object({ size = optional(number) }) }
+resource "terraform_data" "a" { count = var.size }
+resource "terraform_data" "b" { for_each = var.names }
+output "b" { value = terraform_data.b["web"].id }
+"""
+    values = {"size": secret, "names": [secret], "disk": {"size": secret}, "sops": {"version": "3.9.0"}}
+    splat_ls.write({"other.tf": code, "secrets.auto.tfvars.json": json.dumps(values)})
+    assert found(splat_ls) == []
+    # SOPS doesn't encrypt keys, so those are still checked.
+    splat_ls.write({"secrets.auto.tfvars.json": json.dumps(values | {"disk": {"szie": secret}})})
+    assert found(splat_ls) == [("secrets.auto.tfvars.json", "ignored-attribute")]

@@ -89,10 +89,10 @@ OPEN = "locals {\n  a = [\n    x[*].a\n    b\n  ]\n}\n"
         pytest.param(
             {"a.tf": OPEN},
             "",
-            2,
+            1,
             "a.tf:4:5: error[syntax-error]: Unexpected `b`, expected `,` or `]`\n"
             "1 finding in 1 file. 1 file couldn't be read in full.\n",
-            "error: a.tf:4: Unexpected `b`, expected `,` or `]`. This code can't be checked in full\n",
+            "",
             id="a splat that can't be parsed",
         ),
         pytest.param(

@@ -124,14 +124,14 @@ def test_code_is_no_link_in_sarif(splat_ls):
 
 def test_sarif_names_what_was_not_checked(splat_ls, report):
     assert report("sarif")["runs"][0]["invocations"][0]["executionSuccessful"]
-    splat_ls.write({"a.tf": "locals {\n  a = x[*]id\n}\n"})
+    splat_ls.write({"a.tf": "", "a.tf.json": "{\n,}"})
     (invocation,) = report("sarif")["runs"][0]["invocations"]
     (notification,) = invocation["toolExecutionNotifications"]
     assert not invocation["executionSuccessful"]
     assert notification["level"] == "error"
-    assert notification["message"]["text"].startswith("a.tf:2: Unexpected `id`. A `.` may be missing")
+    assert notification["message"]["text"].startswith("a.tf.json:2: Invalid JSON")
     location = notification["locations"][0]["physicalLocation"]
-    assert location == {"artifactLocation": {"uri": "a.tf"}, "region": {"startLine": 2}}
+    assert location == {"artifactLocation": {"uri": "a.tf.json"}, "region": {"startLine": 2}}
 
 
 @pytest.mark.parametrize("name", ["sarif", "gitlab"])

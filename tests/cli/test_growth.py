@@ -9,6 +9,7 @@ from splat_ls.base.span import Span, TextEdit
 from splat_ls.cli.patch import patch
 from splat_ls.lint.fixes.fix import Fix, compatible
 from splat_ls.terraform.index.module_index import _FileIndex
+from tests.support.baselines import UPDATE, entries
 from tests.support.modules import module_of
 
 
@@ -61,6 +62,23 @@ def test_all_work_is_linear_in_the_files_of_a_module(splat_ls, command):
 def test_each_file_is_searched_for_read_errors_once(splat_ls):
     splat_ls.write({f"{n}.tf": f"locals {{ a{n} = 1 }}\n" for n in range(20)})
     assert calls_in(lambda: splat_ls("check -j1"), name="read_error") == 20
+
+
+def test_an_update_reads_the_other_modules_once(splat_ls):
+    def parses_for(count):
+        names = [f"vars/{n}.tfvars" for n in range(count)]
+        update = f"{UPDATE} app " + " ".join(f"--var-file {name}" for name in names)
+        splat_ls.write({name: f'size{n} = "large"' for n, name in enumerate(names)})
+        splat_ls(update)
+        assert len(entries(splat_ls)) == count
+        splat_ls.write({name: f"size{n} = 1" for n, name in enumerate(names)})
+        parses = calls_in(lambda: splat_ls(update), name="parse_file")
+        assert entries(splat_ls) == []
+        return parses
+
+    variables = "".join(f'variable "size{n}" {{ type = number }}\n' for n in range(5))
+    splat_ls.write({"app/main.tf": variables} | {f"other{n}/main.tf": "" for n in range(50)})
+    assert parses_for(5) < parses_for(1) + 50
 
 
 def test_looking_up_an_address_only_visits_its_files(monkeypatch):

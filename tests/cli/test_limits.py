@@ -226,6 +226,7 @@ def test_deep_values(splat_ls, code, limit):
 @pytest.mark.parametrize(("depth", "status"), [(50, 0), (51, 2)])
 def test_nested_blocks(splat_ls, depth, status):
     splat_ls.write({"main.tf": 'resource "a_b" "c" {\n' + "d {\n" * (depth - 1) + "e = 1\n" + "}\n" * depth})
-    ran = splat_ls("check")
+    assert splat_ls("check").status == 0
+    ran = splat_ls("check --strict")
     assert ran.status == status
     assert ("This block is nested more than 50 levels deep" in ran.err) is bool(status)

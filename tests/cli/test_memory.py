@@ -12,7 +12,7 @@ CALLER = 'module "m" {\n  source = "../m"\n}\nresource "terraform_data" "a" {\n 
 
 @pytest.fixture
 def _free_called_modules(monkeypatch):
-    monkeypatch.setattr("splat_ls.cli.linter._CACHE_BUDGET", -float("inf"))
+    monkeypatch.setattr("splat_ls.cli.memory._CACHE_BUDGET", -float("inf"))
 
 
 def peak_memory(splat_ls, command):

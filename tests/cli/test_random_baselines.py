@@ -79,7 +79,8 @@ def test_a_fresh_baseline_passes_and_a_second_update_changes_nothing(splat_ls, r
     rng = accept_random_module(splat_ls, round_)
     if round_ % 2:
         # An update keeps more of the old entries if the module has a syntax error.
-        splat_ls.write({"broken.tf": "locals {\n  a = 1 2\n}\n", rng.choice(ENVIRONMENTS): tfvars(rng.choice)})
+        broken = "locals {\n  a = 1 2 # splat-ls: ignore[syntax-error]\n}\n"
+        splat_ls.write({"broken.tf": broken, rng.choice(ENVIRONMENTS): tfvars(rng.choice)})
         splat_ls(UPDATE)
     fresh = splat_ls.read("old.json")
     assert new_messages(splat_ls) == []

@@ -11,7 +11,7 @@ ENCRYPTED = "\0GITCRYPT\0"
 CALL = 'module "child" { source = "./child" }\n'
 UNREAD = [
     ("gone.tfvars", {".splat-ls.toml": 'var-files = ["gone.tfvars"]'}, ""),
-    ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "--select splat"),
+    ("dev.tfvars", {"dev.tfvars": BROKEN}, "--ignore syntax-error"),
     ("other.tf", {"other.tf": f"locals {{\n{BROKEN}}}\n"}, "main.tf"),
     ("other.tf", {"call.tf": CALL, "child/other.tf": "locals {\n"}, "call.tf"),
     ("a.tftpl", {"a.tftpl": ENCRYPTED, "other.tf": 'locals { a = templatefile("a.tftpl", {}) }\n'}, ""),
@@ -70,11 +70,11 @@ def test_a_called_module_can_be_excluded_despite_its_own_settings(splat_ls):
     splat_ls.write({"call.tf": CALL, ".splat-ls.toml": 'exclude = ["child"]'})
     splat_ls.write({"child/.splat-ls.toml": "", "child/main.tf": f"locals {{\n{BROKEN}}}\n"})
     assert splat_ls("check --strict").status == 0
-    assert splat_ls("check --strict --select splat child").status == 2
+    assert splat_ls("check --strict --select splat child").status == 1
 
 
 def test_an_error_in_a_worker_process_reaches_sarif(splat_ls):
-    splat_ls.write({f"m{number}/main.tf": MAIN for number in range(100)} | {"m7/dev.tfvars": BROKEN})
+    splat_ls.write({f"m{number}/main.tf": MAIN for number in range(100)} | {"m7/.terraform.lock.hcl": ENCRYPTED})
     ran = splat_ls("check --strict --jobs 2 --exit-zero --format sarif")
     (invocation,) = json.loads(ran.out)["runs"][0]["invocations"]
     assert (ran.status, invocation["executionSuccessful"]) == (2, False)

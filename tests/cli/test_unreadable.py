@@ -16,10 +16,11 @@ SWITCH = 'variable "on" { default = false }\nresource "terraform_data" "a" { cou
         ({"main.tf": SINGLE.replace("{}", "{\nlifecycle {\ncount = 1\n}") + FIRST}, 0, "warning: main.tf:1: This"),
     ],
 )
-@pytest.mark.parametrize("command", ["check --select wrong-instance-key,fails-by-default", "fix --unsafe"])
-def test_nothing_is_reported_or_fixed(splat_ls, command, files, status, named):
+def test_nothing_is_reported_or_fixed(splat_ls, files, status, named):
     splat_ls.write(files)
-    ran = splat_ls(command)
+    checked = splat_ls("check --select wrong-instance-key,fails-by-default --ignore syntax-error --format json")
+    assert (checked.status, checked.out) == (status, "[]\n")
+    ran = splat_ls("fix --unsafe")
     (problem,) = ran.err.splitlines()
     assert problem.startswith(named)
     assert ran.status == status

@@ -24,6 +24,7 @@ That's because nothing shows which of several equal lines an unclaimed entry was
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import product
@@ -31,8 +32,11 @@ from itertools import product
 from splat_ls.base.record import Record
 from splat_ls.cli.baseline.stored_lines import StoredLines, is_same_code, stored_text
 from splat_ls.cli.report import Report
+from splat_ls.hcl.syntax.tree import Tree
+from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.module.locations import FailingCode
 from splat_ls.workspace.patterns import relative_path
+from splat_ls.workspace.workspace import Workspace
 
 
 class Entry(Record, order=True):
@@ -91,6 +95,19 @@ def failing_code(use: Report) -> str:
     # A finding without a cause stores no code, because there are no causes to tell apart.
     # That includes every finding in a tfvars file, whose text may be secret.
     return ""
+
+
+def without_line(entries: Counter[Entry], file: str, workspace: Workspace) -> Counter[Entry]:
+    """Returns the `entries` of `file` whose line is gone. Only the text decides, so every checkout gets one answer.
+
+    The result is empty for a tfvars file, because its entries store no lines.
+    """
+    tree = workspace.tree(file)
+    if not is_linted(file) or not isinstance(tree, Tree):
+        return Counter()
+    stored = StoredLines(entry.text for entry in entries)
+    present = {text for line in re.split(r"[\r\n]", tree.text) for text in stored.matching(line)}
+    return Counter({entry: count for entry, count in entries.items() if entry.text not in present})
 
 
 class Matching:

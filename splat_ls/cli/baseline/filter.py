@@ -14,20 +14,31 @@ from __future__ import annotations
 
 import os
 from collections import Counter
-from collections.abc import Hashable, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache
 
 from splat_ls.base.record import replace
-from splat_ls.cli.baseline.entries import Entry, Matching, failing_code
+from splat_ls.cli.baseline.entries import Entry, Matching, failing_code, without_line
 from splat_ls.cli.baseline.storage import by_file, folder_of, read_baseline
-from splat_ls.cli.linter import Linter
-from splat_ls.cli.report import Report
+from splat_ls.cli.report import Report, notes
+from splat_ls.rules import RULES
+from splat_ls.runner.file_checker import in_file
+from splat_ls.runner.grouping import by_cause, group_key
+from splat_ls.runner.uses import files_with_uses, uses_in
 from splat_ls.terraform.index.file_names import module_folder
+from splat_ls.workspace.files import Unreadable
 from splat_ls.workspace.patterns import relative_path
+from splat_ls.workspace.workspace import Workspace
 
 
-def new_reports(path: str, reports: Sequence[Report], linter: Linter) -> list[Report]:
-    """Returns the findings that a baseline doesn't accept. Raises OSError or ValueError if it can't be read."""
+def filter_reports(
+    path: str, reports: Sequence[Report], checked: Iterable[str], workspace: Workspace
+) -> tuple[list[Report], int]:
+    """Returns the findings that a baseline doesn't accept, and the number of its stale entries in the `checked` files.
+
+    An entry is stale if its line is gone, and it accepts no finding.
+    Raises OSError or ValueError if the baseline can't be read.
+    """
     entries = read_baseline(path)
     folder = folder_of(path)
     # Group the entries by real path, because a linked file only has entries under one of its paths.
@@ -37,20 +48,20 @@ def new_reports(path: str, reports: Sequence[Report], linter: Linter) -> list[Re
 
     @cache
     def causes_in(file: str) -> tuple[dict[Hashable, Report], Matching]:
-        """Returns `Linter.causes` for `file`, and their entries. A file without entries isn't checked.
+        """Returns `_causes` for `file`, and their entries. A file without entries isn't checked.
 
         The result doesn't depend on which files and rules this run checks.
         """
         of_target = entries_by_target.get(os.path.realpath(file), [])
         own = Counter(replace(entry, path=relative_path(file, folder)) for entry in of_target)
-        causes = linter.causes(file) if own else {}
+        causes = _causes(file, workspace) if own else {}
         return causes, Matching(own, list(causes.values()), folder)
 
     def entries_of_cause(report: Report) -> list[Entry]:
         in_module: list[Entry] = []
         in_child: list[Entry] = []
         unclaimed: list[Entry] = []
-        for file, key in linter.uses_of(report):
+        for file, key in _uses_of(report, workspace):
             causes, matching = causes_in(file)
             of_cause = matching.entries_of(causes[key]) if key in causes else []
             if module_folder(file) == module_folder(report.path):
@@ -64,20 +75,57 @@ def new_reports(path: str, reports: Sequence[Report], linter: Linter) -> list[Re
         return in_module
 
     matching = Matching(entries, reports, folder)
+    unused = entries - matching.taken
     new = []
     for report in reports:
         accepting = matching.entries_of(report)
         # Only look for more entries if they're needed, because `entries_of_cause` checks other files.
         if not accepting or _new_environments(report, accepting):
             accepting += entries_of_cause(report)
+            for entry in accepting:
+                del unused[entry]
         if not accepting:
             new.append(report)
         elif environments := _new_environments(report, accepting):
-            new.append(_for_environments(report, environments, linter))
-    return new
+            new.append(_for_environments(report, environments, workspace))
+    unused_in = by_file(unused, folder)
+    stale = [without_line(unused_in[file], file, workspace) for file in checked if file in unused_in]
+    return new, sum(map(Counter.total, stale))
 
 
-def _for_environments(report: Report, environments: tuple[str, ...], linter: Linter) -> Report:
+def _causes(path: str, workspace: Workspace) -> dict[Hashable, Report]:
+    """Maps the `group_key` of each shared cause in a file to one report.
+
+    The report has all uses of the cause in the file, even those that settings or ignore comments hide.
+    """
+    tree = workspace.tree(path)
+    if isinstance(tree, Unreadable):
+        return {}
+    causes = {}
+    for uses in by_cause(uses_in(tree, workspace.module(path), RULES)):
+        first, *others = sorted(in_file(uses), key=lambda use: use.span)
+        assert first.cause
+        finding = replace(first, other_uses=tuple(others))
+        causes[group_key(uses[0][0], first.cause)] = Report.of(path, tree.document, finding)
+    return causes
+
+
+def _uses_of(report: Report, workspace: Workspace) -> Iterator[tuple[str, Hashable]]:
+    """Yields `(path, key)` for each file that may have uses of a finding's cause.
+
+    If the file does have uses, `_causes(path)[key]` is their report.
+    """
+    cause = report.finding.cause
+    tree = workspace.tree(report.path)
+    if cause is None or isinstance(tree, Unreadable):
+        return
+    section_start = tree.starts[tree.section_at(report.finding.anchor)]
+    yield report.path, group_key(section_start, cause)
+    for path, _, cause_there in files_with_uses(cause, workspace.module(report.path)):
+        yield path, cause_there
+
+
+def _for_environments(report: Report, environments: tuple[str, ...], workspace: Workspace) -> Report:
     """Returns a finding that's only new in `environments`, with a message that names those.
 
     The finding moves to the first use that fails in one of `environments`, because most formats show no notes.
@@ -85,7 +133,7 @@ def _for_environments(report: Report, environments: tuple[str, ...], linter: Lin
     """
     use = next(use.finding for use in report.uses if set(use.finding.environments).intersection(environments))
     finding = replace(use, parts=replace(use.parts, new_files=environments), severity=report.finding.severity)
-    return Report.of(report.path, report.document, finding, linter.notes(report.path, finding))
+    return Report.of(report.path, report.document, finding, notes(report.path, finding, workspace))
 
 
 def _new_environments(report: Report, accepting: Sequence[Entry]) -> tuple[str, ...]:

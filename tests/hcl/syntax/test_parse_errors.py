@@ -116,31 +116,23 @@ def test_separate_slips_give_separate_errors():
 
 
 @pytest.mark.parametrize(
-    ("value", "has_splat"),
+    "value",
     [
-        ("[x.*.a b]", True),
-        ("[x[*].a", True),
-        ('"\\d ${x.*.a}"', True),
-        ('"${x.*.a', True),
-        ("[1 b] # x.*.a", False),
-        ('["x.*.a" b]', False),
-        ('"{ \\"path\\": \\".*\\", \\"digits\\": \\"\\d.*\\" }"', False),
-        ('"${var.x} \\d.*"', False),
-        ("[2 * a b]", False),
-        ("x[*", True),
-        ("[\n    x[*].a,\n    y.,\n  ]", False),
-        ("[\n    x.a,\n    y[*].,\n  ]", True),
-        ("x.12e4567[*].id", True),
-        ("x.1e2e3[*].id", True),
-        ("x.1e-1[*].id", True),
-        ("1\n  a: 1\n  b = x[*].id", False),
-        ("1\n  a: 1\n  b: x[*].id", True),
-        ("1\n  # a {\n  }\n  b = x[*].id", True),
+        "[x.*.a b]",
+        "[x[*].a",
+        '"\\d ${x.*.a}"',
+        '"${x.*.a',
+        "x[*",
+        "[\n    x.a,\n    y[*].,\n  ]",
+        "x.12e4567[*].id",
+        "x.1e2e3[*].id",
+        "x.1e-1[*].id",
+        "1\n  a: 1\n  b: x[*].id",
+        "1\n  # a {\n  }\n  b = x[*].id",
     ],
 )
-def test_only_splats_in_unread_code_matter(value, has_splat):
-    (error,) = errors_of(in_locals(value))
-    assert error.may_hide_splat is has_splat
+def test_broken_code_with_a_splat_gets_one_error(value):
+    assert len(errors_of(in_locals(value))) == 1
 
 
 @pytest.mark.parametrize(
@@ -160,7 +152,6 @@ def test_unchecked_code_is_named_once(text, line, message):
     (error,) = errors_of(text)
     assert text.count("\n", 0, error.span.start) + 1 == line
     assert message in error.reason
-    assert error.may_hide_splat
 
 
 @pytest.mark.parametrize(
