@@ -3,7 +3,7 @@
 import os
 import subprocess
 
-OLD = "locals { old = var.hosts.*.id }\n"
+OLD = 'locals { old = jsondecode(file("hosts.json")).*.id }\n'
 FILES = {
     "net/main.tf": 'output "all" { value = { a = { id = 1 } } }\n',
     "app/main.tf": 'module "net" { source = "../net" }\noutput "all" { value = module.net.all }\n' + OLD,

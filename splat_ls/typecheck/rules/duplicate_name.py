@@ -19,8 +19,8 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    Declarations in different files are only compared if their folder has a `terraform` or `language` block, because
-    other folders often hold unrelated snippets.
+    Declarations in different files are only compared if their folder has a `terraform` or `language` block, or if one
+    of your modules calls it. Other folders often hold unrelated snippets.
 
     If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
     rule off for the folder. Give the folder a `.splat-ls.toml`, and write `duplicate-name = "off"` under `[rules]`.
@@ -67,7 +67,7 @@ variable "zone" {
             if is_override(declaration.path):
                 continue
             written = index.written(declaration.address)
-            if not module.sources.completeness.is_whole:
+            if written[0].path != declaration.path and not module.sources.completeness.is_whole:
                 written = [other for other in written if other.path == declaration.path]
             first = written[0]
             if first.block is block:

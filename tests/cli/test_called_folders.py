@@ -1,0 +1,108 @@
+"""A folder that a module calls is whole, so its undeclared names are reported even without a `terraform` block."""
+
+import json
+import os
+import subprocess
+from cProfile import Profile
+from pathlib import Path
+
+import pytest
+
+from splat_ls.workspace.call_graph import CallerIndex
+
+CALL = 'module "net" { source = "./modules/net" }\n'
+CHILD = 'resource "terraform_data" "vpc" {}\noutput "id" { value = aws_subnet.old.id }\n'
+UNDECLARED = ["`aws_subnet.old` isn't declared"]
+
+
+@pytest.fixture(autouse=True)
+def _modules(splat_ls):
+    splat_ls.write({"main.tf": CALL, "modules/net/main.tf": CHILD})
+
+
+def make_repository(folder="."):
+    subprocess.run(["git", "init", "--quiet", folder], check=True)
+
+
+def messages(splat_ls, arguments=""):
+    return [finding["message"] for finding in json.loads(splat_ls(f"check --format json {arguments}").out)]
+
+
+@pytest.mark.parametrize("arguments", ["", "modules/net", "modules/net/main.tf", "--modules modules/net/main.tf"])
+@pytest.mark.parametrize("repositories", [[], ["."], [".", "modules/net"]])
+def test_the_caller_need_not_be_checked(splat_ls, repositories, arguments):
+    for folder in repositories:
+        make_repository(folder)
+    assert messages(splat_ls, arguments) == UNDECLARED
+    assert "Undeclared names" not in splat_ls(f"check {arguments}").out
+
+
+def test_the_whole_repository_is_searched(splat_ls, monkeypatch):
+    make_repository()
+    monkeypatch.chdir("modules/net")
+    assert messages(splat_ls) == UNDECLARED
+    assert UNDECLARED[0] in splat_ls("fix").out
+    assert UNDECLARED[0] in splat_ls("explain aws_subnet.old[*].id").out
+
+
+def test_without_a_repository_a_named_folder_is_searched(splat_ls, monkeypatch):
+    Path("elsewhere").mkdir()
+    monkeypatch.chdir("elsewhere")
+    assert messages(splat_ls, "..") == UNDECLARED
+
+
+def test_workers_search_too(splat_ls):
+    splat_ls.write({f"m{number}/main.tf": "" for number in range(100)})
+    assert messages(splat_ls, "--jobs 2") == UNDECLARED
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"main.tf": ""},
+        {"main.tf": f"# {CALL}"},
+        {"main.tf": "", "modules/net/self.tf": 'module "again" { source = "./" }\n'},
+        {".splat-ls.toml": 'exclude = ["./main.tf"]'},
+        {".gitignore": "/main.tf"},
+    ],
+)
+def test_a_folder_without_a_caller_that_counts_stays_incomplete(splat_ls, files):
+    make_repository()
+    splat_ls.write(files)
+    ran = splat_ls("check")
+    assert ran.status == 0
+    assert "Undeclared names in 1 folder (`modules/net`) aren't reported" in ran.out
+
+
+def test_standard_input_and_a_folder_of_overrides_are_never_whole(splat_ls):
+    assert splat_ls("check - --stdin-filename modules/net/main.tf", stdin=CHILD).status == 0
+    os.rename("modules/net/main.tf", "modules/net/override.tf")
+    assert messages(splat_ls) == []
+
+
+def test_the_files_of_a_called_folder_are_compared(splat_ls):
+    splat_ls.write({"modules/net/main.tf": 'variable "a" { default = 1 }', "modules/net/b.tf": "locals { b = 1 }"})
+    splat_ls.write({"modules/net/c.tf": "locals { b = 2 }"})
+    assert messages(splat_ls) == ["`local.b` is already declared"]
+
+
+def test_invalid_settings_in_a_searched_folder_are_no_error(splat_ls):
+    splat_ls.write({"other/.splat-ls.toml": "[", "other/main.tf": ""})
+    ran = splat_ls("check modules/net")
+    assert (ran.status, ran.err) == (1, "")
+
+
+@pytest.mark.parametrize(
+    ("code", "is_searched"),
+    [
+        (CHILD, True),
+        (CHILD + "terraform {}\n", False),
+        ('resource "a_b" "c" {\n  provider = a.west\n  count = 1\n  d = count.index\n}\n', False),
+        ('variable "hosts" { default = [] }\noutput "typo" { value = var.hsots }\n', False),
+    ],
+)
+def test_callers_are_only_searched_if_a_name_is_in_doubt(splat_ls, code, is_searched):
+    splat_ls.write({"modules/net/main.tf": code})
+    with Profile() as profile:
+        splat_ls("check")
+    assert any(entry.code is CallerIndex._scan.__code__ for entry in profile.getstats()) is is_searched

@@ -1,0 +1,47 @@
+"""An editor that only has a child module's file open reports that folder's undeclared names."""
+
+import subprocess
+
+import pytest
+
+from tests.support.editor import Editor
+from tests.support.folders import write
+
+CALL = 'module "net" { source = "./net" }\n'
+CHILD = 'output "id" { value = aws_subnet.old.id }\n'
+
+
+def test_the_first_diagnostics_have_the_name(tmp_path):
+    write(tmp_path, {"main.tf": CALL, "net/main.tf": CHILD})
+    editor = Editor(tmp_path)
+    assert editor.open("net/main.tf", CHILD).codes == ["unknown-name"]
+    assert editor.published == ["net/main.tf"]
+
+
+@pytest.mark.parametrize("has_root", [True, False])
+def test_a_caller_outside_the_workspace_counts_but_is_not_checked(tmp_path, has_root):
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    write(tmp_path, {"main.tf": CALL + "locals { a = module.net.missing }\n", "net/main.tf": CHILD})
+    editor = Editor(tmp_path / "net", has_root=has_root)
+    file = editor.open("main.tf", CHILD)
+    assert file.codes == ["unknown-name"]
+    assert list(editor.findings) == [file.uri]
+    write(tmp_path, {"main.tf": ""})
+    file.save()
+    assert file.codes == []
+
+
+def test_the_findings_follow_the_call(tmp_path):
+    write(tmp_path, {"main.tf": "", "net/main.tf": CHILD, "net/closed.tf": "locals { a = var.gone }\n"})
+    editor = Editor(tmp_path)
+    file = editor.open("net/main.tf", CHILD)
+    assert file.codes == editor.codes("net/closed.tf") == []
+    for text, codes in ((CALL, ["unknown-name"]), ("", [])):
+        write(tmp_path, {"main.tf": text})
+        editor.file_changed("main.tf")
+        assert file.codes == editor.codes("net/closed.tf") == codes
+
+
+def test_an_excluded_caller_does_not_count(tmp_path):
+    write(tmp_path, {"main.tf": CALL, "net/main.tf": CHILD})
+    assert Editor(tmp_path, options={"exclude": ["./main.tf"]}).open("net/main.tf", CHILD).codes == []
