@@ -19,6 +19,12 @@ locals { users = slice(var.all, 0, var.on ? 2 : 0) }
 locals { admins = slice(var.all, 0, var.on ? 1 : 0) }
 """
 READER = 'resource "terraform_data" "reader" {\n  triggers_replace = %s\n}\n'
+WATCHER = """
+resource "terraform_data" "names" { input = %s }
+resource "terraform_data" "reader" {
+  lifecycle { replace_triggered_by = [terraform_data.names] }
+}
+"""
 
 
 def with_first_fix(files):
@@ -34,9 +40,13 @@ def planned_actions(folder, old, new):
     return reader["change"]["actions"]
 
 
-@pytest.mark.parametrize("trigger", ["%s", "[%s]", 'join(" ", %s)'])
-def test_a_trigger_keeps_its_order_after_count_becomes_for_each(tmp_path, on, trigger):
-    text = VARIABLES % on + READER % (trigger % "terraform_data.user[*].input")
+@pytest.mark.parametrize(
+    "reader",
+    [READER, READER % "[%s]", READER % 'join(" ", %s)', READER % '{ for name in %s : "all" => name... }', WATCHER],
+    ids=["list", "brackets", "join", "grouping", "replace_triggered_by"],
+)
+def test_a_trigger_keeps_its_order_after_count_becomes_for_each(tmp_path, on, reader):
+    text = VARIABLES % on + reader % "terraform_data.user[*].input"
     user = 'resource "terraform_data" "user" {\n  %s\n  input = %s\n}\n'
     counted = user % ("count = length(local.users)", "local.users[count.index].name")
     keyed = user % ("for_each = { for u in local.users : u.name => u }", "each.key")

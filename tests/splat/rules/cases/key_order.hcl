@@ -236,6 +236,68 @@ resource "terraform_data" "this" { triggers_replace = [terraform_data.named[*].i
 #> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
 #> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
 
+### More triggers: a startup script, a watched `input`, and a loop that groups
+resource "other_thing" "this" { metadata_startup_script = join(" ", terraform_data.named[*].id) }
+#>                                                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+
+resource "terraform_data" "revision" { input = terraform_data.named[*].id }
+#>                                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+resource "terraform_data" "this" {
+  lifecycle { replace_triggered_by = [terraform_data.revision] }
+}
+
+locals { ids = terraform_data.named[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+resource "terraform_data" "revision" {
+  count = 1
+  input = join(" ", local.ids)
+}
+#- watcher.tf
+resource "terraform_data" "this" {
+  lifecycle { replace_triggered_by = [terraform_data.revision[0].output] }
+}
+
+locals { ids = terraform_data.named[*].id }
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> update: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> update: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+resource "terraform_data" "this" { triggers_replace = { for id in local.ids : "all" => id... } }
+
+### Near misses of more triggers
+resource "terraform_data" "revision" { input = terraform_data.named[*].id }
+#>                                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+resource "terraform_data" "old_revision" {}
+resource "terraform_data" "this" {
+  depends_on = [terraform_data.revision]
+  lifecycle { replace_triggered_by = [terraform_data.old_revision] }
+}
+
+resource "other_thing" "revision" { input = terraform_data.named[*].id }
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key)
+#> manual: Use `[for k in var.names : terraform_data.named[k].id]` (keeps the order)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+resource "terraform_data" "this" {
+  lifecycle { replace_triggered_by = [other_thing.revision] }
+}
+
 ### Near misses: no trigger depends on the original order
 resource "terraform_data" "this" { input = terraform_data.named[*].id }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
