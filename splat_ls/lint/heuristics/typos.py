@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from itertools import takewhile
 
 from splat_ls.base.span import difference
 from splat_ls.hcl.value.display import Detail, may_show
@@ -60,6 +61,28 @@ def is_misspelling(written: str, known: str) -> bool:
     `var.zone_b`.
     """
     return not _is_related(written, known) and not _differs_in_short_word(words_of(written), words_of(known))
+
+
+def surely_meant(written: str, names: Iterable[str]) -> str | None:
+    """Returns the name that `written` is surely a typo for. None if there's no such name, or several.
+
+    Use this search where `written` can be right although it isn't among `names`, as in a shared tfvars file.
+    """
+    meant = [name for name in similar_names(written, names) if _is_sure_typo(written, name)]
+    return meant[0] if len(meant) == 1 else None
+
+
+def _is_sure_typo(written: str, known: str) -> bool:
+    """Like `is_misspelling`, but stricter about short words. Assumes that the names are one typo apart."""
+    edit = difference(written.lower(), known.lower())
+    if len(written) == len(known) and len(edit.text) == 1 and edit.text.isalnum():
+        # A replaced letter in a word of up to four letters is no typo, because the result is often another word.
+        # A word ends at anything but a small letter, as the `ecs` of `ecs_name`, `ecsName` and `prod/ecs` does.
+        before = takewhile(str.islower, reversed(written[: edit.span.start]))
+        after = takewhile(str.islower, written[edit.span.end :])
+        if len([*before, edit.text, *after]) <= 4:
+            return False
+    return not _is_related(written.replace("-", "_"), known.replace("-", "_"))
 
 
 def words_of(name: str) -> list[str]:
