@@ -65,6 +65,7 @@ def test_a_hook_needs_the_base_class_that_gets_it_called(rule: Rule) -> None:
         "check": ExpressionRule | LatentRule | StringRule,
         "explain": ExpressionRule,
         "check_tfvars": TfvarsRule,
+        "check_undeclared": TfvarsRule,
         "check_names": NameRule,
     }
     assert [hook for hook, base in bases.items() if hasattr(rule, hook) and not isinstance(rule, base)] == []

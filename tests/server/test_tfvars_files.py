@@ -100,3 +100,26 @@ def test_an_override_that_does_not_parse_may_change_the_type(tmp_path):
 def test_an_excluded_file_has_no_findings(tmp_path):
     write(tmp_path, {"main.tf": MODULE, "terraform.tfvars": HCL, ".splat-ls.toml": 'exclude = ["*.tfvars"]'})
     assert Editor(tmp_path).open("terraform.tfvars", HCL, "terraform-vars").codes == []
+
+
+@pytest.mark.parametrize(
+    ("name", "text"), [("terraform.tfvars", "servcies = {}\n"), ("terraform.tfvars.json", '{"servcies": {}}')]
+)
+def test_a_misspelled_variable_is_corrected(tmp_path, name, text):
+    write(tmp_path, {"main.tf": MODULE, name: text})
+    file = Editor(tmp_path).open(name, text, "terraform-vars")
+    fix, *_ = file.actions(text.index("servcies"))
+    assert fix["title"] == "Use `services`"
+    assert file.after(fix) == text.replace("servcies", "services")
+
+
+@pytest.mark.parametrize("code", ['variable "servcies" {}', 'variable "servcies {}'])
+def test_a_misspelled_variable_follows_a_file_without_variables(tmp_path, code):
+    write(tmp_path, {"main.tf": MODULE, "terraform.tfvars": "servcies = {}\n"})
+    editor = Editor(tmp_path)
+    other = editor.open("other.tf", "locals {}\n")
+    assert editor.codes("terraform.tfvars") == ["ignored-attribute"]
+    other.replace("locals {}", code)
+    assert editor.codes("terraform.tfvars") == []
+    other.replace(code, "locals {}")
+    assert editor.codes("terraform.tfvars") == ["ignored-attribute"]

@@ -1,10 +1,11 @@
-"""Fixes for a misspelled key in an object literal that's converted to a variable's type."""
+"""Fixes for a misspelled key: in an object literal that's converted to a variable's type, or at the top of tfvars."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from splat_ls.base.span import TextEdit
+from splat_ls.hcl.syntax.items import PlacedAttribute
 from splat_ls.hcl.syntax.nodes import Object, ObjectItem, key_name
 from splat_ls.hcl.value.type import Type
 from splat_ls.lint.fixes.fix import Fix
@@ -32,3 +33,9 @@ def rename_key(literal: NodeContext, item: ObjectItem, name: str) -> Fix:
     written = literal.placed.text_of(item.key)
     new = f'"{name}"' if written.startswith('"') else name
     return Fix(written.strip('"'), name, edits=(TextEdit(literal.span(item.key), new),))
+
+
+def rename_entry(entry: PlacedAttribute, name: str) -> Fix:
+    """Returns the fix that makes an entry in tfvars set another variable. In JSON, the name keeps its quotes."""
+    new = f'"{name}"' if entry.attribute.text.startswith('"') else name
+    return Fix(entry.attribute.name, name, edits=(TextEdit(entry.attribute.name_span.shifted(entry.start), new),))
