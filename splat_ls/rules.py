@@ -29,6 +29,7 @@ from splat_ls.typecheck.rules.for_each_unknown import ForEachUnknown
 from splat_ls.typecheck.rules.ignored_attribute import IgnoredAttribute
 from splat_ls.typecheck.rules.list_comparison import ListComparison
 from splat_ls.typecheck.rules.module_argument import ModuleArgument
+from splat_ls.typecheck.rules.moved_typo import MovedTypo
 from splat_ls.typecheck.rules.template_error import TemplateError
 from splat_ls.typecheck.rules.type_mismatch import TypeMismatch
 from splat_ls.typecheck.rules.unknown_attribute import UnknownAttribute
@@ -65,4 +66,5 @@ RULES: Final[tuple[Rule, ...]] = (
     UnknownName(),
     ModuleArgument(),
     DuplicateName(),
+    MovedTypo(),
 )

@@ -21,7 +21,7 @@ from tests.support.engine import SEED
 from tests.support.findings import files_of, findings_of
 from tests.support.slow import slow_except_first
 
-STATIC = {"source", "type", "default", "depends_on", "replace_triggered_by"}
+STATIC = {"source", "type", "default", "depends_on", "replace_triggered_by", "from", "to"}
 
 
 def parentheses(attribute, _new_local):

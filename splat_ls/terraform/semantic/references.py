@@ -139,17 +139,17 @@ def prefix(node: Traversal, count: int) -> Expression:
 
 def leading_address(node: Node | None) -> str | None:
     """Returns the address that a traversal starts with, such as the `local.hosts` of `local.hosts[0].name`."""
-    address, _ = _split_address(node)
+    address, _ = split_address(node)
     return address
 
 
 def exact_address(node: Node | None) -> str | None:
     """Returns the address if a node is exactly an address, like `local.hosts`. None for `local.hosts[0]`."""
-    address, later_steps = _split_address(node)
+    address, later_steps = split_address(node)
     return None if later_steps else address
 
 
-def _split_address(node: Node | None) -> tuple[str | None, Sequence[Step]]:
+def split_address(node: Node | None) -> tuple[str | None, Sequence[Step]]:
     """Returns the address that a node starts with, and the steps after it."""
     match node:
         case Traversal(source=Variable() as root, steps=steps) if found := address_of(leading_names(root, steps)):

@@ -1,0 +1,169 @@
+"""`moved-typo`: which targets are typos, and which are history."""
+
+import json
+
+import pytest
+
+from splat_ls.base.span import apply_edits
+from tests.support.findings import check, codes
+from tests.support.tfvars_findings import findings, underlined
+
+BLOCKS = """
+resource "terraform_data" "gateway" {}
+resource "terraform_data" "subnet" { for_each = toset(["west", "east", "a\\"side"]) }
+resource "terraform_data" "counted" { count = 2 }
+data "aws_ami" "ubuntu" {}
+module "network" {
+  source   = "example/network/aws"
+  for_each = { blue = 1 }
+}
+"""
+ZONES = 'variable "zones" {\n%s\n}\nresource "terraform_data" "subnet" { for_each = %s }\n'
+DEFAULT = 'default = ["west", "east"]'
+NAME = "terraform_data.gatewya"
+KEY = 'terraform_data.subnet["wset"]'
+NO_KEY = '`terraform_data.subnet` has no key `"wset"`, so a plan would destroy the moved object'
+
+
+def moved(target, source="terraform_data.old"):
+    return f"moved {{\n  from = {source}\n  to   = {target}\n}}\n"
+
+
+@pytest.mark.parametrize(
+    ("target", "corrected"),
+    [
+        (NAME, "terraform_data.gateway"),
+        ("terraform_data . gatewya", "terraform_data.gateway"),
+        ("resource.terraform_data.gatewya", "terraform_data.gateway"),
+        ("terraform_data.conuted[1]", "terraform_data.counted[1]"),
+        ('terraform_data.sbunet["west"]', 'terraform_data.subnet["west"]'),
+        (KEY, 'terraform_data.subnet["west"]'),
+        ('resource.terraform_data.subnet[ /* a */ "West" ]', 'resource.terraform_data.subnet[ /* a */ "west" ]'),
+        ('terraform_data.subnet["aside"]', 'terraform_data.subnet["a\\"side"]'),
+        ("module.netwrok", "module.network"),
+        ('module.netwrok["blue"].aws_vpc.main', 'module.network["blue"].aws_vpc.main'),
+        ('module.network["bleu"].aws_vpc.main', 'module.network["blue"].aws_vpc.main'),
+    ],
+)
+def test_the_correction(target, corrected):
+    text = BLOCKS + moved(target)
+    (finding,) = check(text)
+    assert apply_edits(text, finding.advice.edits) == BLOCKS + moved(corrected)
+
+
+@pytest.mark.parametrize(
+    "target",
+    [
+        "terraform_data.gateway",
+        "terraform_data.deleted",
+        "terraform_data.gateway2",
+        "terraform_dtaa.gateway",
+        "data.aws_ami.ubunut",
+        "terraform_data.counted[2]",
+        'terraform_data.counted["wset"]',
+        'terraform_data.subnet["west"]',
+        'terraform_data.subnet["north"]',
+        'terraform_data.subnet["test"]',
+        'module.network["blue"].terraform_data.gatewya',
+    ],
+)
+def test_a_target_that_is_no_sure_typo(target):
+    assert codes(BLOCKS + moved(target)) == []
+
+
+def test_only_the_target_of_a_move_is_checked():
+    assert codes(BLOCKS + moved("terraform_data.gateway", source=NAME)) == []
+    assert "moved-typo" not in codes(BLOCKS + f'import {{\n  to = {NAME}\n  id = "a"\n}}\n')
+
+
+@pytest.mark.parametrize(
+    ("target", "other"),
+    [
+        (NAME, moved("terraform_data.new", source=NAME)),
+        (NAME, moved("terraform_data.new", source="resource.terraform_data . gatewya[0]")),
+        (NAME, f"removed {{\n  from = {NAME}\n}}\n"),
+        (NAME, moved("terraform_data./* a */gateway", source="terraform_data.other")),
+        ("terraform_data.conuted[1]", moved("terraform_data.counted.1", source="terraform_data.other")),
+        ('module.netwrok["blue"].aws_vpc.main', moved("module.new", source="module.netwrok")),
+        (KEY, moved("terraform_data.new", source='terraform_data.subnet[\n"wset"\n]')),
+        (KEY, moved('terraform_data.subnet[ "west" ] # Done.', source="terraform_data.other")),
+        (NAME, "#- old.tofu\n" + moved("terraform_data.new", source=NAME)),
+        (NAME, "#- old.tf.json\n" + json.dumps({"moved": [{"from": NAME, "to": "terraform_data.new"}]})),
+        (NAME, "#- old.tf.json\n" + json.dumps({"removed": {"from": NAME}})),
+        (NAME, '#- old.tf.json\n{"resource": {"terraform_data": {"gatewya": {}}}}'),
+        (NAME, 'resource "terraform_data" "gatewyaa" {}\n'),
+        (KEY, '#- override.tf\nresource "terraform_data" "subnet" { for_each = toset(["west", "wset"]) }\n'),
+        (NAME, '#- broken.tf\nresource "terraform_data" "gatewya {}\n'),
+        (NAME, "#- broken.tf\n" + moved("terraform_data.new", source=f"{NAME} 1")),
+        (NAME, "#- broken.tf.json\n{"),
+    ],
+)
+def test_other_code_explains_the_target(target, other):
+    assert codes(BLOCKS + moved(target)) == ["moved-typo"]
+    assert "moved-typo" not in codes(BLOCKS + moved(target) + other)
+
+
+@pytest.mark.parametrize(
+    ("target", "other"),
+    [
+        (NAME, moved("terraform_data.new", source=f"{NAME}_old")),
+        (NAME, moved("terraform_data.new", source=f"module.old.{NAME}")),
+        (KEY, moved("terraform_data.new", source='terraform_data.other["wset"]')),
+        (KEY, moved('terraform_data.subnet["east"]', source="terraform_data.subnet")),
+        (KEY, moved("terraform_data.subnet", source="terraform_data.other")),
+        ("terraform_data.conuted[1]", moved("terraform_data.counted[0]", source="terraform_data.other")),
+    ],
+)
+def test_an_unrelated_move_explains_nothing(target, other):
+    assert codes(BLOCKS + moved(target) + other) == ["moved-typo"]
+
+
+def test_a_block_is_not_moved_to_itself():
+    assert codes(BLOCKS + moved(NAME, source="terraform_data.gateway")) == []
+
+
+@pytest.mark.parametrize(
+    ("variable", "for_each", "tfvars", "is_named"),
+    [
+        (DEFAULT, "toset(var.zones)", {}, True),
+        (DEFAULT, "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, True),
+        ("", "{ west = var.zones }", {"terraform.tfvars": "1"}, True),
+        ("", "toset(var.zones)", {"terraform.tfvars": '["west"]'}, False),
+        ('default = ["east"]', "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, False),
+    ],
+)
+def test_a_key_is_only_named_if_the_code_has_it(splat_ls, variable, for_each, tfvars, is_named):
+    files = {name: f"zones = {value}\n" for name, value in tfvars.items()}
+    splat_ls.write({"main.tf": ZONES % (variable, for_each) + moved(KEY), **files})
+    assert underlined(splat_ls) == [('"wset"', NO_KEY)]
+    assert ("west" in splat_ls("check --format json").out) is is_named
+
+
+@pytest.mark.parametrize(
+    ("variable", "tfvars"),
+    [
+        ("", {}),
+        (f"{DEFAULT}\nsensitive = true", {}),
+        (DEFAULT, {"a.tfvars": 'zones = ["west"]', "b.tfvars": 'zones = ["wset"]'}),
+        (DEFAULT, {"a.tfvars": 'zones = ["west"]', "b.tfvars": "zones = ["}),
+    ],
+)
+def test_a_key_that_may_exist_or_is_secret(splat_ls, variable, tfvars):
+    splat_ls.write({"main.tf": ZONES % (variable, "toset(var.zones)") + moved(KEY), **tfvars})
+    assert "moved-typo" not in splat_ls("check").out
+
+
+def test_fix_leaves_the_correction_to_the_author(splat_ls):
+    text = BLOCKS + moved(NAME) + moved(KEY, source="terraform_data.other")
+    splat_ls.write({"main.tf": text})
+    assert splat_ls("fix --unsafe").out.count("[moved-typo]") == 2
+    assert splat_ls.read("main.tf") == text
+
+
+def test_a_comment_or_a_baseline_accepts_one_target(splat_ls):
+    splat_ls.write({"main.tf": BLOCKS + moved(NAME) + moved("module.netwrok # splat-ls: ignore moved-typo")})
+    assert len(findings(splat_ls)) == 1
+    splat_ls("check --baseline accepted.json --update-baseline")
+    splat_ls.write({"more.tf": moved(KEY)})
+    (finding,) = findings(splat_ls, "--baseline accepted.json")
+    assert finding["message"] == NO_KEY
