@@ -73,7 +73,7 @@ def surely_meant(written: str, names: Iterable[str]) -> str | None:
 
 
 def _is_sure_typo(written: str, known: str) -> bool:
-    """Like `is_misspelling`, but stricter about short words. Assumes that the names are one typo apart."""
+    """Like `is_misspelling`, but more wary of short words. Assumes that the names are one typo apart."""
     edit = difference(written.lower(), known.lower())
     if len(written) == len(known) and len(edit.text) == 1 and edit.text.isalnum():
         # A replaced letter in a word of up to four letters is no typo, because the result is often another word.

@@ -25,6 +25,7 @@ MESSAGE = "The module has no such variable, so this value is ignored"
     [
         ("envs/prod.tfvars", TYPO, "", "audti"),
         ("envs/prod.tfvars", TYPO, "envs/prod.tfvars", "audti"),
+        ("envs/prod.tfvars", "audti = true\n", "", "audti"),
         ("terraform.tfvars", "Audit = null\n", "", "Audit"),
         ("a.auto.tfvars.json", '{"audti" : 1}', "", '"audti"'),
         ("prod.tfvars.json", '{"stage": 1, "\\u0061udti": 1}', "", '"\\u0061udti"'),
@@ -34,6 +35,12 @@ MESSAGE = "The module has no such variable, so this value is ignored"
 def test_the_name_is_underlined_once(splat_ls, name, text, options, written):
     splat_ls.write({"main.tf": MODULE, "other.tf": 'variable "other" {}\n', name: text})
     assert underlined(splat_ls, options) == [(written, MESSAGE)]
+
+
+def test_the_settings_of_a_backend_are_no_variables(splat_ls):
+    backend = 'organization = "example"\nworkspaces = { name = "prod" }\n'
+    splat_ls.write({"main.tf": 'variable "organisation" {}\n', "backend.tfvars": backend})
+    assert underlined(splat_ls) == []
 
 
 def test_another_file_may_set_the_variable(splat_ls):
