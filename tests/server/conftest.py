@@ -26,3 +26,10 @@ async def editor(tmp_path, monkeypatch):
     """An editor with an event loop, whose author never pauses."""
     monkeypatch.setattr("splat_ls.server.publisher.pause_seconds", lambda _delay: 3600)
     return Editor(tmp_path, options={"diagnostics": {"delay": 1}})
+
+
+@pytest.fixture
+async def pausing_editor(tmp_path, monkeypatch):
+    """An editor with an event loop, whose author pauses after each edit, but too briefly to abandon a name."""
+    monkeypatch.setattr("splat_ls.server.publisher._NAME_WAIT_SECONDS", 3600)
+    return Editor(tmp_path, options={"diagnostics": {"delay": 0}})
