@@ -17,7 +17,7 @@ const groups = Object.entries({
   { order, scope: "resource", type: "string", enum: ["on", "off"], default: "on", markdownDescription },
 ]);
 // These rules also report errors, although their usual severity is lower.
-const raisedToError = ["duplicate-name", "legacy-splat-index", "map-splat", "single-value-splat"];
+const raisedToError = ["duplicate-name", "map-splat", "single-value-splat"];
 const describe = (code, summary) =>
   raisedToError.includes(code) ? `${summary}. By default, it's an error if the code is certain to fail.` : `${summary}.`;
 const settings = rules.map(({ code, severity, summary }, index) => [

@@ -17,11 +17,15 @@ from splat_ls.terraform.semantic.splats import Splat
 
 
 def one_per_traversal(found: Sequence[ReportedViolation], settings: Settings) -> Iterator[ReportedViolation]:
-    """Yields `found`, with one legacy violation for each traversal: the most severe, so that no exit status changes."""
+    """Yields `found`, with one legacy violation for each traversal: the most severe, so that no exit status changes.
+
+    A failing index comes first whatever its severity, because a comment about style may hide the other violations.
+    """
     stars: dict[Span, list[tuple[int, Span]]] = {}  # `(rank of the severity, span)`, by the traversal's span.
     for reported in found:
         if splat := _legacy_splat(reported):
-            rank = list(Severity).index(reported.rule.severity_in(settings, reported.severity))
+            severity = reported.rule.severity_in(settings, reported.severity)
+            rank = -1 if Topic.FAILING_INDEX in reported.rule.topics else list(Severity).index(severity)
             stars.setdefault(splat.context.span(), []).append((rank, splat.span))
     for reported in found:
         splat = _legacy_splat(reported)
@@ -39,4 +43,5 @@ def one_per_traversal(found: Sequence[ReportedViolation], settings: Settings) ->
 
 def _legacy_splat(reported: ReportedViolation) -> Splat | None:
     subject = reported.violation.subject
-    return subject if isinstance(subject, Splat) and Topic.LEGACY in reported.rule.topics else None
+    is_legacy = Topic.LEGACY in reported.rule.topics + reported.violation.topics
+    return subject if isinstance(subject, Splat) and is_legacy else None

@@ -33,7 +33,7 @@ from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.heuristics.forgotten_splat import lacks_splat
 from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.lint.messages.phrases import as_clause, attribute_name
-from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, StringRule, Violation
+from splat_ls.lint.rule import AbsenceRule, ExpressionRule, LatentRule, Rule, StaticRule, StringRule, Topic, Violation
 from splat_ls.lint.settings import Severity
 from splat_ls.runner.place import with_place
 from splat_ls.runner.reported import ReportedViolation, with_plan_values
@@ -99,6 +99,10 @@ def violations_in_module(
 
     by_failure = []
     for site, reported in explain_failures(unexplained, rules):
+        if Topic.LEGACY_INDEX in reported.violation.topics:
+            # A failing index displaces the legacy violations even if its rule is off, because their fix is wrong here.
+            # For example, `var.untyped.*.disks[0].size` would become `(var.untyped[*].disks)[0].size`.
+            by_pattern = [other for other in by_pattern if not _is_legacy_at(other, site.context)]
         if reported.rule.code not in off:
             by_failure.append(
                 with_plan_values(reported, site) if site.attribute.module.world is World.PLAN else reported
@@ -113,6 +117,10 @@ def _star(reported: ReportedViolation) -> Step | None:
     """Returns the `[*]` or `.*` step of the reported splat, or None if the violation isn't about a splat."""
     subject = reported.violation.subject
     return subject.star if isinstance(subject, Splat) else None
+
+
+def _is_legacy_at(reported: ReportedViolation, context: NodeContext) -> bool:
+    return Topic.LEGACY in reported.rule.topics and reported.violation.context.node is context.node
 
 
 def pattern_violations(
@@ -270,7 +278,7 @@ def _severity(rule: Rule, violation: Violation) -> Severity | None:
     if _is_about_hole(violation):
         return None
     severity = violation.severity or rule.severity
-    if violation.is_static or rule.is_about_spelling or not severity.reaches(Severity.WARNING):
+    if violation.is_static or rule.is_about_spelling(violation) or not severity.reaches(Severity.WARNING):
         # Reachability doesn't matter for a style rule, or for any severity below a warning.
         # Nor does it matter for code that the engine refuses without evaluating it (`is_static`, or invalid syntax).
         # For example, `false ? aws_instance.web.id : ""` is still an error if `web` has `count`.

@@ -13,6 +13,7 @@ import pytest
 from splat_ls.base.span import apply_edits
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.hover.at_cursor import hover
+from splat_ls.lint.rule import Topic
 from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
 from splat_ls.runner.file_checker import check_file
@@ -130,7 +131,7 @@ def faults_of(cell, report, values):
         yield "works, but has an error"
     if finding.advice and values[report.code] is None and not cell.may_read_a_key:
         yield f"the advice fails, {report.code}"
-    if cell.source == "var.untyped" and finding.code == "legacy-splat-index" and is_error:
+    if cell.source == "var.untyped" and Topic.LEGACY_INDEX in finding.topics and is_error:
         return  # The code fails for any value, which matters more than a default that's a map.
     if not works and any(values[repair] for repair in cell.repairs):
         if finding.code != "map-splat":

@@ -6,6 +6,7 @@ from tests.support.editor import Editor
 from tests.support.findings import codes
 
 MAP = 'variable "by_name" { type = map(object({ id = string })) }\n'
+HOSTS = 'variable "hosts" { type = list(object({ nics = list(object({ ip = string })) })) }\n'
 
 
 @pytest.mark.parametrize("name", ["main.tf", "untitled:Untitled-1"])
@@ -15,6 +16,8 @@ MAP = 'variable "by_name" { type = map(object({ id = string })) }\n'
     [
         ("", "var.list.*.id", "legacy-splat", "var.list[*].id"),
         ("", "var.list.*.id[0]", "legacy-splat-index", "(var.list[*].id)[0]"),
+        (HOSTS, "var.hosts.*.nics[0].ip", "splat-index", "var.hosts[*].nics[0].ip"),
+        ("", 'var.list.*.tags["a"]', "splat-index", 'var.list[*].tags["a"]'),
         ("", "var.list.[*].id", "invalid-splat", "var.list[*].id"),
         (MAP, "var.by_name[*].id", "map-splat", "values(var.by_name)[*].id"),
     ],

@@ -49,7 +49,6 @@ def findings(value: str, argument: str = "subnet_ids") -> tuple[list[str], list[
             "aws_instance.web.*.vpc_security_group_ids[0]",
             ["(aws_instance.web[*].vpc_security_group_ids)[0]", "aws_instance.web[0].vpc_security_group_ids"],
         ),
-        ('aws_instance.web.*.tags["Name"]', ['aws_instance.web[*].tags["Name"]']),
         ("var.hosts.*.name[0]", ["var.hosts[0].name"]),
         ("var.hosts.*.disks[0]", ["var.hosts[0].disks", "var.hosts[*].disks[0]"]),
         ("var.hosts.*.zones[0]", ["var.hosts[0].zones"]),
@@ -57,6 +56,10 @@ def findings(value: str, argument: str = "subnet_ids") -> tuple[list[str], list[
 )
 def test_no_second_choice_that_always_fails(value: str, fixes: list[str]) -> None:
     assert findings(value) == (["legacy-splat-index"], fixes)
+
+
+def test_a_key_after_a_legacy_splat_has_one_fix() -> None:
+    assert findings('aws_instance.web.*.tags["Name"]') == (["splat-index"], ['aws_instance.web[*].tags["Name"]'])
 
 
 @pytest.mark.parametrize(

@@ -94,13 +94,13 @@ resource "acme_net" "pair" { count = 2 }
 resource "acme_net" "none" { count = 0 }
 locals {
   literal  = acme_net.pair.*.id[2]
-#>           ^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[2]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[2]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.pair[*].id[2]` (for each element)
   computed = acme_net.pair.*.id[length(acme_net.pair)]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[length(acme_net.pair)]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[length(acme_net.pair)]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.pair[*].id[length(acme_net.pair)]` (for each element)
   empty    = acme_net.none.*.id[var.size]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.size]` applies to the whole list, not to each element, and that list is too short
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[var.size]` applies to the whole list, not to each element, and that list is too short
 #> manual: Use `acme_net.none[*].id[var.size]` (for each element)
 }
 
@@ -112,27 +112,27 @@ resource "acme_net" "none" { count = 0 }
 resource "acme_net" "some" { count = var.nets }
 locals {
   key      = acme_net.pair.*.tags["team"]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team"]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `["team"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].tags["team"]` (for each element)
   template = acme_net.none.*.tags["team-${var.size}"]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `["team-${var.size}"]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].tags["team-${var.size}"]` (for each element)
   untyped  = acme_net.none.*.tags[var.key]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[var.key]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[var.key]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].tags[var.key]` (for each element)
   negative = acme_net.pair.*.id[-1]
-#>           ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[-1]` (for each element)
   last     = acme_net.none.*.id[-1]
-#>           ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[-1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[-1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.none[*].id[-1]` (for each element)
   fraction = acme_net.pair.*.id[0.5]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0.5]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0.5]` applies to the whole list, not to each element
 #> manual: Use `acme_net.pair[*].id[0.5]` (for each element)
   later    = [{ ips = ["a"] }].*.ips[0][3]
-#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to the whole list, not to each element
   default  = acme_net.some.*.id[1]
-#>           ^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: With the default of `var.nets`, `[1]` applies to the whole list, not to each element
+#>           ^^^^^^^^^^^^^^^^^^^^^ warning splat-index: With the default of `var.nets`, `[1]` applies to the whole list, not to each element
 #> manual: Use `acme_net.some[*].id[1]` (for each element)
   caught   = try(acme_net.pair.*.id[2], null)
 #>               ^^^^^^^^^^^^^^^^^^^^^ warning legacy-splat-index: `[2]` applies to the whole list, not to each element (the fallback always wins)
@@ -142,13 +142,13 @@ locals {
 ### A blamed index is underlined, if its traversal is on one line
 locals {
   a = var.hosts.*.nics[0].ip
-#>    ^^^^^^^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>    ^^^^^^^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[*].nics[0].ip` (for each element)
   b = var.hosts.*.name[0]
 #>    ^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
 #> safe: Use `var.hosts[0].name`
   c = var.hosts.*.nics[
-#>    ^^^^^^^^^^^^^^^^ error legacy-splat-index: `[0]` applies to the whole list, not to each element
+#>    ^^^^^^^^^^^^^^^^ error splat-index: `[0]` applies to the whole list, not to each element
 #> manual: Use `var.hosts[*].nics[0].ip` (for each element)
     0
   ].ip
