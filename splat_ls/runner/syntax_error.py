@@ -21,8 +21,8 @@ class InvalidSyntax(SyntaxRule):
 
     Setting an argument twice is a syntax error too. So is an argument outside any block, as in `locals = { a = 1 }`.
 
-    A tfvars file that doesn't parse is reported too, and so is one that has a reference or a function call. If that
-    file is encrypted, or is a template for another tool, add it to the `exclude` setting.
+    A tfvars file that doesn't parse is reported too, and so is one that has a reference or a function call. If a
+    file is encrypted, or is a template for another tool such as Jinja, add it to the `exclude` setting.
 
     `fix` changes nothing in an expression that has a `syntax-error`, but it still fixes the rest of the file.
     """

@@ -22,10 +22,7 @@ class DuplicateName(NameRule):
     Declarations in different files are only compared if their folder has a `terraform` or `language` block, or if one
     of your modules calls it. Other folders often hold unrelated snippets.
 
-    If each file in a folder is a separate root module, the files can declare the same names. In that case, turn this
-    rule off for the folder. Give the folder a `.splat-ls.toml`, and write `duplicate-name = "off"` under `[rules]`.
-
-    The new file replaces the `.splat-ls.toml` of any parent folder, so copy the settings that you need from there.
+    If each file in a folder is a separate root module, turn this rule off there, as described for `unknown-name`.
 
     `fix` changes nothing, even with `--unsafe`.
     """

@@ -29,15 +29,8 @@ class MovedTypo(NameRule):
           to   = aws_subnet.a["wset"]  # "west"
         }
 
-    The rule checks the name of the resource or module call, and its key. It doesn't look inside a called module.
-    The keys of all environments count. If the right key comes from a tfvars file, the finding doesn't name it, because
-    tfvars can hold secrets. Keys that are unknown or sensitive aren't checked.
-
-    Old `moved` blocks often stay for history, so a target that's merely gone isn't reported. Nor is a target that:
-
-    - another block moves on or removes
-    - resembles the target of another block
-    - only differs in a digit, a plural `s`, or one letter of a short word, as `ecs` does from `eks`
+    The rule checks the target's name and key, but doesn't look inside a called module. It only reports obvious typos,
+    because old `moved` blocks often stay after their target is gone. So you still have to read the plan.
 
     `fix` changes nothing, even with `--unsafe`. Editors offer the correction as a quick fix.
     """
@@ -102,6 +95,7 @@ def _check_key(target: PlacedAttribute, address: str, key: Expression, module: M
     if meant and not _may_be_history(target, module, meant=(address, meant)):
         span = target.span(key)
         message = f"`{address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
+        # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
         fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
         yield NameViolation(span, message, target.start, menu=NameMenu(fix), origin=address)
 
