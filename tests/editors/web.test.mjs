@@ -331,6 +331,34 @@ test("a reload keeps the last keys, and the address catches up", async (context)
   assert.equal(await editorOf(other).innerText(), "a = 123");
 });
 
+test("a reload keeps the last keys if the address catches up while the reload is under way", async (context) => {
+  const oldLink = linkTo("a = 1");
+  const own = await openOwnPage(context, oldLink, NO_SERVER);
+  await editorOf(own).press("End");
+  await own.keyboard.type("2");
+  await own.waitForURL((url) => url.hash !== oldLink);
+  // Put the old link back, because Firefox loads the address that the page had when the reload began.
+  await own.evaluate((link) => history.replaceState(history.state, "", link), oldLink);
+  await own.reload();
+  assert.equal(await editorOf(own).innerText(), "a = 12");
+});
+
+test("a reload keeps the text if the storage has no room for its draft", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await editorOf(own).press("End");
+  await own.keyboard.type("2");
+  await own.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
+    };
+  });
+  await own.keyboard.type("3");
+  await buttonOf(own, "Copy link").click();
+  await buttonOf(own, "Copied").waitFor();
+  await own.reload();
+  assert.equal(await editorOf(own).innerText(), "a = 123");
+});
+
 test("Back and Forward keep the last keys of each text", async (context) => {
   const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
   await stopTimers(own);
