@@ -19,6 +19,7 @@ const rpc = require("vscode-jsonrpc/node");
 
 const ADDRESS = "http://localhost/";
 const HOSTS = 'locals {\n  hosts = [{ id = "i-1" }]\n  ids   = local.hosts.*.id\n}';
+const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 /** For the tests that don't need Python, which takes seconds to start. */
 const NO_SERVER = { files: { "snapshot.bin": (route) => route.abort() } };
@@ -310,13 +311,32 @@ test("the Back button brings back the code that an example has replaced, also af
   const own = await openOwnPage(context, "", NO_SERVER);
   await setText(own, HOSTS);
   await pickExample(own, "Find a typo");
-  const example = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
   await own.reload();
-  await waitForText(own, example);
+  await waitForText(own, TYPO_EXAMPLE);
   await own.goBack();
   await waitForText(own, HOSTS);
   await own.goForward();
-  await waitForText(own, example);
+  await waitForText(own, TYPO_EXAMPLE);
+});
+
+test("after Back or Forward, Undo doesn't bring in the text of another entry", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  await own.goBack();
+  await waitForText(own, HOSTS);
+  await editorOf(own).press("ControlOrMeta+Z");
+  assert.equal(await editorOf(own).innerText(), HOSTS);
+  assert.ok(await buttonOf(own, "Undo").isDisabled());
+  await own.reload();
+  assert.equal(await editorOf(own).innerText(), HOSTS);
+
+  await own.goForward();
+  await waitForText(own, TYPO_EXAMPLE);
+  await editorOf(own).press("Enter"); // A new edit can be undone.
+  await editorOf(own).press("ControlOrMeta+Z");
+  await editorOf(own).press("ControlOrMeta+Z");
+  await waitForText(own, TYPO_EXAMPLE);
 });
 
 test("a reload keeps the last keys, and the address catches up", async (context) => {

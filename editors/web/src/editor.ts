@@ -5,7 +5,7 @@ import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { type Diagnostic, lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { LSPClient, LSPPlugin, serverCompletion } from "@codemirror/lsp-client";
-import type { ChangeSet, Extension, Text } from "@codemirror/state";
+import { type ChangeSet, Compartment, type Extension, type Text } from "@codemirror/state";
 import { EditorView, drawSelection, keymap, lineNumbers } from "@codemirror/view";
 import type { PublishDiagnosticsParams, TextEdit } from "vscode-languageserver-protocol";
 import { colors, hcl } from "./hcl";
@@ -18,6 +18,8 @@ const CAPABILITIES = {
     publishDiagnostics: { versionSupport: true },
   },
 };
+
+const undoHistory = new Compartment();
 
 export interface Range {
   from: number;
@@ -45,7 +47,7 @@ export function createEditor(parent: HTMLElement, doc: string, worker: Worker, m
     doc,
     extensions: [
       lineNumbers(),
-      history(),
+      undoHistory.of(history()),
       drawSelection(),
       indentOnInput(),
       bracketMatching(),
@@ -60,6 +62,12 @@ export function createEditor(parent: HTMLElement, doc: string, worker: Worker, m
       more,
     ],
   });
+}
+
+/** Forgets all edits that could be undone or redone. CodeMirror has no command for that, so this replaces the extension. */
+export function clearUndoHistory(view: EditorView): void {
+  view.dispatch({ effects: undoHistory.reconfigure([]) });
+  view.dispatch({ effects: undoHistory.reconfigure(history()) });
 }
 
 /** Underlines the findings. In a text that's just been opened, the cursor goes to the first one, or else to the first splat. */

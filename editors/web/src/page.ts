@@ -1,8 +1,8 @@
 /** The playground: an editor, the panel beside it, a menu of examples, and a button that copies a link. */
 
 import { isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
-import { EditorView } from "@codemirror/view";
-import { createEditor } from "./editor";
+import { EditorView, type ViewUpdate } from "@codemirror/view";
+import { clearUndoHistory, createEditor } from "./editor";
 import { panel } from "./panel";
 import { SavedText } from "./savedText";
 
@@ -28,12 +28,16 @@ const redoButton = find("#redo") as HTMLButtonElement;
 const saved = await SavedText.open({
   defaultText: EXAMPLES[0].text,
   onNotice: (message) => (notice.textContent = message),
-  onNavigation: show,
+  onNavigation(text) {
+    show(text);
+    // The earlier edits belong to the entry that the user has left, so "Undo" would overwrite this entry's text.
+    clearUndoHistory(view);
+  },
 });
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
   panel(find("aside"), find("#here"), find("#all")),
-  EditorView.updateListener.of(({ docChanged }) => docChanged && afterEdit()),
+  EditorView.updateListener.of(afterUpdate),
 ]);
 
 function show(text: string): void {
@@ -45,11 +49,13 @@ function show(text: string): void {
   });
 }
 
-function afterEdit(): void {
-  undoButton.disabled = undoDepth(view.state) === 0;
-  redoButton.disabled = redoDepth(view.state) === 0;
-  notCopied.hidden = true;
-  saved.update(view.state.doc.toString());
+function afterUpdate({ state, docChanged }: ViewUpdate): void {
+  undoButton.disabled = undoDepth(state) === 0;
+  redoButton.disabled = redoDepth(state) === 0;
+  if (docChanged) {
+    notCopied.hidden = true;
+    saved.update(state.doc.toString());
+  }
 }
 
 undoButton.addEventListener("click", () => undo(view));
