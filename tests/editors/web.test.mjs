@@ -276,6 +276,14 @@ test("a link from an earlier version opens", async () => {
   await other.locator(".cm-line", { hasText: "var.hosts.*.id # splat-ls: ignore[legacy-splat] ü€😀" }).waitFor();
 });
 
+for (const punctuation of [".", ").", ",", "!", '">', "…"]) {
+  test(`a link opens its whole text with ${punctuation} after it`, async (context) => {
+    const own = await openOwnPage(context, linkTo(HOSTS) + punctuation, NO_SERVER);
+    assert.equal(await editorOf(own).innerText(), HOSTS);
+    assert.equal(await own.locator("#notice").textContent(), "");
+  });
+}
+
 test("without the server, the text can still be edited and saved", async () => {
   const broken = await openPage("", NO_SERVER);
   await broken.getByRole("button", { name: "Try again" }).waitFor();

@@ -13,7 +13,10 @@ export async function linkTo(text: string): Promise<string> {
 export async function textIn(link: string): Promise<{ text: string; isWhole: boolean }> {
   let text = "";
   try {
-    const base64 = link.slice(START.length).replaceAll("-", "+").replaceAll("_", "/");
+    // Stop at the first character that `linkTo` never writes, because other programs take punctuation for part of a link.
+    // For example, a link at the end of a sentence arrives with "." or ")." after it.
+    const encoded = link.slice(START.length).replace(/[^\w-].*/, "");
+    const base64 = encoded.replaceAll("-", "+").replaceAll("_", "/");
     // Drop a single character at the end of a link that's cut off, because `atob` would reject the whole link.
     const decodable = base64.length % 4 === 1 ? base64.slice(0, -1) : base64;
     const bytes = Uint8Array.from(atob(decodable), (character) => character.charCodeAt(0));
