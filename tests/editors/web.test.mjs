@@ -535,8 +535,25 @@ test("a link shows the start of its text wherever it's cut off", async (context)
   }
 });
 
+test("the link is copied if the browser only allows that during the click, as Safari does", async (context) => {
+  const own = await openOwnPage(context, "", { ...NO_SERVER, device: { permissions: ["clipboard-read", "clipboard-write"] } });
+  await own.evaluate(() => {
+    for (const method of ["write", "writeText"]) {
+      const write = navigator.clipboard[method].bind(navigator.clipboard);
+      const refuse = () => Promise.reject(new DOMException("", "NotAllowedError"));
+      navigator.clipboard[method] = (contents) => (globalThis.event?.type === "click" ? write(contents) : refuse());
+    }
+  });
+  await setText(own, HOSTS);
+  await buttonOf(own, "Copy link").click();
+  await buttonOf(own, "Copied").waitFor();
+  const copied = await own.evaluate(() => navigator.clipboard.readText());
+  const other = await openOwnPage(context, copied.replace(ADDRESS, ""), NO_SERVER);
+  assert.equal(await editorOf(other).innerText(), HOSTS);
+});
+
 for (const [problem, clipboard] of Object.entries({
-  "refuses the clipboard": () => (navigator.clipboard.writeText = () => Promise.reject(new DOMException("", "NotAllowedError"))),
+  "refuses the clipboard": () => (navigator.clipboard.write = () => Promise.reject(new DOMException("", "NotAllowedError"))),
   "has no clipboard": () => delete Navigator.prototype.clipboard,
 })) {
   test(`if the browser ${problem}, the link is shown to be copied by hand`, async (context) => {

@@ -85,22 +85,41 @@ function stopped(reason: string): void {
 // -------------------------------------------------------------------------------------- the link
 
 copy.addEventListener("click", async () => {
-  const link = await saved.saveLink();
+  const pendingLink = saved.saveLink();
+  const isCopied = await writeToClipboard(pendingLink);
+  const link = await pendingLink;
   if (link === undefined) {
     notice.scrollIntoView();
-    return;
-  }
-  try {
-    await navigator.clipboard.writeText(link);
+  } else if (isCopied) {
     copy.textContent = "Copied";
     setTimeout(() => (copy.textContent = "Copy link"), 2000);
-  } catch {
+  } else {
     notCopied.hidden = false;
     linkField.value = link;
     linkField.focus();
     linkField.select();
   }
 });
+
+/**
+ * Returns whether the link was copied. Without a link, the clipboard keeps its contents.
+ *
+ * Call this before a click's handler awaits anything, because Safari refuses a later write.
+ */
+async function writeToClipboard(pendingLink: Promise<string | undefined>): Promise<boolean> {
+  const contents = pendingLink.then((link) => {
+    if (link === undefined) {
+      throw new Error("The text is too large for a link.");
+    }
+    return new Blob([link], { type: "text/plain" });
+  });
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ "text/plain": contents })]);
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 // ---------------------------------------------------------------------------------- the examples
 
