@@ -82,6 +82,21 @@ async function waitForText(opened, text) {
   }, text);
 }
 
+/** Runs `act`, which has to edit the text once. Returns the headings of the list of findings, up to `lastHeading`. */
+async function headingsAfter(opened, act, lastHeading) {
+  const headings = await opened.evaluateHandle(() => {
+    const seen = [];
+    const text = () => document.querySelector(".cm-content").textContent;
+    const oldText = text();
+    const record = () => text() !== oldText && seen.push(document.querySelector("#all h2").textContent);
+    new MutationObserver(record).observe(document.body, { childList: true, characterData: true, subtree: true });
+    return seen;
+  });
+  await act();
+  await opened.waitForFunction(([seen, last]) => seen.at(-1) === last, [headings, lastHeading]);
+  return [...new Set(await headings.jsonValue())];
+}
+
 /** Stops the page's timers, so that the address stays as it is. */
 async function stopTimers(opened) {
   await editorOf(opened).waitFor();
@@ -119,6 +134,25 @@ test("a finding is explained, and a click applies a fix", async () => {
   await page.getByRole("button", { name: "values(aws_subnet.private)[*].id" }).click();
   await page.locator(".cm-line", { hasText: "value = values(aws_subnet.private)[*].id" }).waitFor();
   await page.locator("#all", { hasText: "No findings" }).waitFor();
+});
+
+test("an example, a fix and Undo get no verdict until the check has finished", async (context) => {
+  const own = await openOwnPage(context, "");
+  await own.locator("#all", { hasText: "No findings" }).waitFor();
+  const pick = () => pickExample(own, "Get all ids with for_each");
+  assert.deepEqual(await headingsAfter(own, pick, "1 finding"), ["Checking…", "1 finding"]);
+  const fix = () => buttonOf(own, "values(aws_subnet.private)[*].id").click();
+  assert.deepEqual(await headingsAfter(own, fix, "No findings"), ["Checking…", "No findings"]);
+  const undo = () => buttonOf(own, "Undo").click();
+  assert.deepEqual(await headingsAfter(own, undo, "1 finding"), ["Checking…", "1 finding"]);
+});
+
+test("typing gets no verdict until the check has finished, even if a name looks unfinished", async (context) => {
+  const own = await openOwnPage(context, linkTo('hosts = [{ name = "web" }]\nnames = local.hosts[*].name'));
+  await own.locator("#all", { hasText: "No findings" }).waitFor();
+  await editorOf(own).press("ControlOrMeta+End");
+  const shorten = () => own.keyboard.press("Backspace");
+  assert.deepEqual(await headingsAfter(own, shorten, "1 finding"), ["Checking…", "1 finding"]);
 });
 
 test("a loop says why it fails, also away from its finding", async () => {

@@ -3,15 +3,15 @@
 import { closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
-import { type Diagnostic, lintKeymap, setDiagnostics } from "@codemirror/lint";
+import { lintKeymap } from "@codemirror/lint";
 import { LSPClient, LSPPlugin, serverCompletion } from "@codemirror/lsp-client";
 import { type ChangeSet, Compartment, type Extension, type Text } from "@codemirror/state";
 import { EditorView, drawSelection, keymap, lineNumbers } from "@codemirror/view";
-import type { PublishDiagnosticsParams, TextEdit } from "vscode-languageserver-protocol";
+import type { TextEdit } from "vscode-languageserver-protocol";
+import { checkEdits, showFindings } from "./findings";
 import { colors, hcl } from "./hcl";
 
 const FILE = "file:///main.tf";
-const SEVERITIES = ["error", "warning", "info", "hint"] as const;
 const CAPABILITIES = {
   textDocument: {
     codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ["quickfix", "refactor.rewrite"] } } },
@@ -56,7 +56,7 @@ export function createEditor(parent: HTMLElement, doc: string, worker: Worker, m
       syntaxHighlighting(colors),
       client.plugin(FILE),
       serverCompletion({ override: true }),
-      EditorView.updateListener.of(({ docChanged }) => docChanged && client.sync()),
+      checkEdits(client),
       EditorView.contentAttributes.of({ "aria-label": "Terraform code", spellcheck: "false" }),
       keymap.of([...closeBracketsKeymap, ...completionKeymap, ...lintKeymap, ...historyKeymap, ...defaultKeymap]),
       more,
@@ -68,29 +68,6 @@ export function createEditor(parent: HTMLElement, doc: string, worker: Worker, m
 export function clearUndoHistory(view: EditorView): void {
   view.dispatch({ effects: undoHistory.reconfigure([]) });
   view.dispatch({ effects: undoHistory.reconfigure(history()) });
-}
-
-/** Underlines the findings. In a text that's just been opened, the cursor goes to the first one, or else to the first splat. */
-function showFindings(client: LSPClient, { uri, version, diagnostics }: PublishDiagnosticsParams): boolean {
-  const file = client.workspace.getFile(uri);
-  const view = file?.getView();
-  const plugin = view && LSPPlugin.get(view);
-  if (plugin && version === file?.version) {
-    const found = diagnostics.map(({ range, severity, message, code }): Diagnostic => ({
-      from: plugin.fromPosition(range.start),
-      to: plugin.fromPosition(range.end),
-      severity: SEVERITIES[(severity ?? 1) - 1]!,
-      message: message as string,
-      source: String(code),
-    }));
-    const isNew = view.state.selection.main.head === 0 && !view.hasFocus;
-    view.dispatch(setDiagnostics(view.state, found));
-    const start = found[0]?.from ?? view.state.doc.toString().search(/\[\*\]|\.\*/);
-    if (isNew && start > 0) {
-      view.dispatch({ selection: { anchor: start }, effects: EditorView.scrollIntoView(start, { yMargin: 80 }) });
-    }
-  }
-  return true;
 }
 
 /** Makes the edits of a code action, and keeps the cursor on `expression`. The edits can be undone at once. */

@@ -7,6 +7,7 @@ import { Decoration, EditorView, type Tooltip, hoverTooltip } from "@codemirror/
 import { highlightCode } from "@lezer/highlight";
 import type { CodeAction, Hover, MarkupContent } from "vscode-languageserver-protocol";
 import { type Range, applyEdits } from "./editor";
+import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
 
 const SHOWN_FINDINGS = 100;
@@ -50,7 +51,6 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
         view.dispatch({ effects: explain.of(meaning.range) });
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
         here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means, or to any expression to see its value."]));
-        all.replaceChildren(...list(view));
       }
     }
   }
@@ -61,6 +61,10 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
     // Don't scroll for new findings, because they can arrive while the user reads the list.
     if (docChanged || selectionSet) {
       side.scrollTo(0, 0);
+    }
+    // Don't wait for the server's answers, because the verdict on the old text has to go at once.
+    if (docChanged || hasFindings) {
+      all.replaceChildren(...list(view));
     }
     if (docChanged || selectionSet || hasFindings) {
       void update(view);
@@ -195,7 +199,7 @@ function buttons(view: EditorView, actions: CodeAction[], expression: Range | un
 
 function* list(view: EditorView): Generator<HTMLElement> {
   const found = findings(view);
-  yield element("h2", "", found.length === 1 ? "1 finding" : `${found.length || "No"} findings`);
+  yield element("h2", "", isChecked(view.state) ? verdict(found.length) : "Checking…");
   const entries = found.slice(0, SHOWN_FINDINGS).map(({ from, severity, message }) => {
     const show = (): void => view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
     const line = element("span", "line", `${view.state.doc.lineAt(from).number}`);
@@ -205,6 +209,13 @@ function* list(view: EditorView): Generator<HTMLElement> {
   if (found.length > SHOWN_FINDINGS) {
     yield element("p", "", `… and ${found.length - SHOWN_FINDINGS} more`);
   }
+}
+
+function verdict(count: number): string {
+  if (count === 0) {
+    return "No findings";
+  }
+  return count === 1 ? "1 finding" : `${count} findings`;
 }
 
 /** Returns a message without the replacement at its end, which has a button. */
