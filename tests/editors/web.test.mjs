@@ -505,6 +505,36 @@ test("on a touch screen, a fix and an example can be undone and redone", async (
   await waitForText(phone, fixed);
 });
 
+test("a double tap on a fix makes one edit", async (context) => {
+  const phone = await openOwnPage(context, linkTo(HOSTS), { device: PHONE });
+  const devTools = await phone.context().newCDPSession(phone);
+  // Give each tap its time, because a busy machine can't keep to 150 ms.
+  const start = Date.now() / 1000;
+  async function tap(point, seconds) {
+    const timestamp = start + seconds;
+    await devTools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [point], timestamp });
+    await devTools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [], timestamp });
+  }
+  const fix = buttonOf(phone, "local.hosts[*].id");
+  await fix.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await fix.boundingBox();
+  const point = { x: x + width / 2, y: y + height / 2 };
+  await tap(point, 0);
+
+  // Put the next action under the finger, so that the test doesn't depend on the panel's layout.
+  await buttonOf(phone, "Convert to a for expression").waitFor();
+  await phone.locator("#all", { hasText: "No findings" }).waitFor();
+  await phone.addStyleTag({ content: "#here li:first-child button { position: fixed; inset: 0; }" });
+  const secondClick = await phone.evaluateHandle(() => ({
+    arrived: new Promise((resolve) => addEventListener("click", () => resolve(), { capture: true })),
+  }));
+  await tap(point, 0.15);
+  await secondClick.evaluate(({ arrived }) => arrived);
+  assert.equal(await editorOf(phone).innerText(), HOSTS.replace(".*", "[*]"));
+  await tap(point, 1);
+  await phone.locator(".cm-line", { hasText: "[for " }).waitFor();
+});
+
 test("on a phone, the explanation of a tapped splat is in view", async (context) => {
   const legacy = Array.from({ length: 6 }, (_, number) => `a${number} = var.a.*.id\n`).join("");
   const phone = await openOwnPage(context, linkTo(`b = var.hosts[*].name\n${legacy}`), { device: PHONE });

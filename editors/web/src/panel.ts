@@ -11,6 +11,8 @@ import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
 
 const SHOWN_FINDINGS = 100;
+const DOUBLE_CLICK_MILLISECONDS = 500;
+const DOUBLE_CLICK_PIXELS = 30;
 
 /** The paragraphs of a hover other than its sentence, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
@@ -70,7 +72,33 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
       void update(view);
     }
   });
+  ignoreSecondClicks(side);
   return [explained, listener, hoverTooltip(tooltip)];
+}
+
+/**
+ * Ignores the second click of a double click or a double tap, if that click lands in `side`.
+ *
+ * The first click changes the panel, so the second would press a button that the user hasn't seen.
+ * For example, "Convert to a for expression" takes the place of a fix that has just been applied.
+ */
+function ignoreSecondClicks(side: HTMLElement): void {
+  let previous: MouseEvent | undefined;
+  const onClick = (click: MouseEvent): void => {
+    if (previous && isDoubleClick(previous, click) && side.contains(click.target as Node)) {
+      click.stopPropagation();
+    }
+    previous = click;
+  };
+  // Listen to the whole page, because the first click can close the menu of examples, which covers the panel.
+  document.addEventListener("click", onClick, { capture: true });
+  // A key between two clicks makes them separate. That includes a key that presses a button.
+  document.addEventListener("keydown", () => (previous = undefined), { capture: true });
+}
+
+function isDoubleClick(first: MouseEvent, second: MouseEvent): boolean {
+  const distance = Math.hypot(second.clientX - first.clientX, second.clientY - first.clientY);
+  return second.timeStamp - first.timeStamp < DOUBLE_CLICK_MILLISECONDS && distance < DOUBLE_CLICK_PIXELS;
 }
 
 async function tooltip(view: EditorView, position: number): Promise<Tooltip | null> {
