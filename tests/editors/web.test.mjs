@@ -97,6 +97,21 @@ async function headingsAfter(opened, act, lastHeading) {
   return [...new Set(await headings.jsonValue())];
 }
 
+/** Keeps the server's findings from the page, until the returned function is called. Other messages still arrive. */
+async function holdFindings(opened) {
+  const hold = await opened.workers()[0].evaluateHandle(() => {
+    const post = globalThis.postMessage.bind(globalThis);
+    const held = [];
+    globalThis.postMessage = (message) => (message.includes("publishDiagnostics") ? held.push(message) : post(message));
+    function release() {
+      globalThis.postMessage = post;
+      held.forEach((message) => post(message));
+    }
+    return { release };
+  });
+  return () => hold.evaluate(({ release }) => release());
+}
+
 /** Stops the page's timers, so that the address stays as it is. */
 async function stopTimers(opened) {
   await editorOf(opened).waitFor();
@@ -329,7 +344,8 @@ test("picking the example that's already shown keeps its finding and explanation
   await pickExample(page, "Get all ids with for_each");
   // Repeat the step, because the first time can coincide with a check that the earlier text has scheduled.
   for (let round = 0; round < 2; round++) {
-    const oldFinding = await page.locator("#here .finding", { hasText: "so it's a map" }).elementHandle();
+    await page.locator("#all", { hasText: "1 finding" }).waitFor();
+    const oldFinding = await page.locator("#all li", { hasText: "so it's a map" }).elementHandle();
     await buttonOf(page, "Examples").click();
     await buttonOf(page, "Get all ids with for_each").click();
     await oldFinding.waitForElementState("hidden");
@@ -553,6 +569,35 @@ test("the panel keeps its scroll position when a finding arrives", async () => {
   await page.locator("aside").evaluate((side) => side.scrollTo(0, 500));
   await page.locator("#all", { hasText: "41 findings" }).waitFor();
   assert.notEqual(await page.locator("aside").evaluate((side) => side.scrollTop), 0);
+});
+
+for (const [kind, name] of Object.entries({ fix: "var.b[*].id", finding: /^1 ?Legacy splat/ })) {
+  test(`a ${kind} that was reached with Tab keeps the focus when a finding arrives`, async (context) => {
+    const own = await openOwnPage(context, linkTo("a = var.a.*.id\nb = var.b"));
+    await own.locator("#all", { hasText: "1 finding" }).waitFor();
+    const release = await holdFindings(own);
+    await editorOf(own).press("ControlOrMeta+End");
+    await own.keyboard.insertText(".*.id");
+    await buttonOf(own, "var.b[*].id").waitFor();
+    const focused = buttonOf(own, name).and(own.locator(":focus"));
+    for (let presses = 0; (await focused.count()) === 0; presses++) {
+      assert.ok(presses < 10, "Tab doesn't reach the button.");
+      await own.keyboard.press("Tab");
+    }
+    await release();
+    await own.locator("#here .finding").waitFor();
+    await own.locator("#all", { hasText: "2 findings" }).waitFor();
+    assert.equal(await focused.count(), 1);
+  });
+}
+
+test("an action that keeps its title follows the cursor", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = var.a[*].id\nb = var.b[*].id"));
+  await own.locator("#here", { hasText: "var.a" }).waitFor();
+  await splat(own, "var.b").click();
+  await own.locator("#here", { hasText: "var.b" }).waitFor();
+  await own.getByRole("button", { name: "Convert to a for expression" }).click();
+  assert.equal(await editorOf(own).innerText(), "a = var.a[*].id\nb = [for o in var.b : o.id]");
 });
 
 for (const [code, fix, value, marked = fix] of [

@@ -9,7 +9,9 @@ import type { CodeAction, Hover, MarkupContent } from "vscode-languageserver-pro
 import { type Range, applyEdits } from "./editor";
 import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
+import { patchChildren } from "./patch";
 
+const NOTHING_HERE = "Move the cursor to a splat to see what it means, or to any expression to see its value.";
 const SHOWN_FINDINGS = 100;
 const DOUBLE_CLICK_MILLISECONDS = 500;
 const DOUBLE_CLICK_PIXELS = 30;
@@ -52,7 +54,7 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
       if (!isOutdated) {
         view.dispatch({ effects: explain.of(meaning.range) });
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
-        here.replaceChildren(...(parts.length > 0 ? parts : ["Move the cursor to a splat to see what it means, or to any expression to see its value."]));
+        patchChildren(here, parts.length > 0 ? parts : [new Text(NOTHING_HERE)]);
       }
     }
   }
@@ -66,7 +68,7 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
     }
     // Don't wait for the server's answers, because the verdict on the old text has to go at once.
     if (docChanged || hasFindings) {
-      all.replaceChildren(...list(view));
+      patchChildren(all, [...list(view)]);
     }
     if (docChanged || selectionSet || hasFindings) {
       void update(view);
@@ -255,12 +257,12 @@ function withoutReplacement(message: string): Children {
 
 function button(view: EditorView, act: () => void, ...children: Children): HTMLElement {
   const made = element("button", "", ...children);
-  made.addEventListener("click", () => {
+  made.onclick = () => {
     act();
     if (matchMedia("(hover: hover)").matches) {
       view.focus(); // On a phone, this would bring up the keyboard.
     }
-  });
+  };
   return made;
 }
 
