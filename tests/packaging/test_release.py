@@ -100,6 +100,10 @@ def test_each_link_of_the_readme_leads_to_its_file_at_the_tag(metadata, reposito
     assert set(links_in(metadata.get_payload())) == expected | {installation}
 
 
+def test_the_extension_declares_the_same_license_as_the_wheel(metadata):
+    assert json.loads(read(VSIX, "extension/package.json"))["license"] == metadata["License-Expression"]
+
+
 def test_the_extension_links_to_the_repository(repository):
     assert json.loads(read(VSIX, "extension/package.json"))["repository"]["url"] == f"{repository}.git"
     targets = [target for _, target in links_in(read(VSIX, "extension/readme.md"))]
