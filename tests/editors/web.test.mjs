@@ -230,6 +230,9 @@ test("plain references are completed", async () => {
   await setText(page, 'variable "zones" {}\n');
   await page.keyboard.type("names = var.");
   await page.locator(".cm-tooltip-autocomplete", { hasText: "zones" }).waitFor();
+  // The check ends after a pause, and leaves the menu open.
+  await page.locator("#all h2", { hasText: "finding" }).waitFor();
+  assert.ok(await page.locator(".cm-tooltip-autocomplete").isVisible());
 });
 
 test("new lines are indented", async () => {
@@ -338,6 +341,7 @@ test("without the server, the text can still be edited and saved", async () => {
   await broken.getByRole("button", { name: "Try again" }).waitFor();
   await setText(broken, HOSTS);
   await broken.waitForURL(/#text=/);
+  assert.ok(await broken.getByText("Checking…").isHidden());
 });
 
 test("picking the example that's already shown keeps its finding and explanation", async () => {

@@ -8,7 +8,6 @@
  * Reopening gives the file a new version, and the diagnostics of that version are complete.
  */
 
-import { completionStatus } from "@codemirror/autocomplete";
 import { type Diagnostic, setDiagnostics } from "@codemirror/lint";
 import { type LSPClient, LSPPlugin } from "@codemirror/lsp-client";
 import { type EditorState, type Extension, StateEffect, StateField, Transaction } from "@codemirror/state";
@@ -42,17 +41,6 @@ export function isChecked(state: EditorState): boolean {
 /** Sends each edit to the server, and asks for all findings once typing has ended. */
 export function checkEdits(client: LSPClient): Extension {
   let timer: ReturnType<typeof setTimeout> | undefined;
-
-  function endTypingAfterPause(view: EditorView): void {
-    timer = setTimeout(() => {
-      if (completionStatus(view.state) === "active") {
-        endTypingAfterPause(view); // The user has only paused to read the completion menu.
-      } else {
-        endTyping(view);
-      }
-    }, PAUSE_MILLISECONDS);
-  }
-
   const listener = EditorView.updateListener.of(({ view, docChanged, transactions }) => {
     if (!docChanged) {
       return;
@@ -60,7 +48,7 @@ export function checkEdits(client: LSPClient): Extension {
     client.sync();
     clearTimeout(timer);
     if (transactions.some(isTyped)) {
-      endTypingAfterPause(view);
+      timer = setTimeout(() => endTyping(view), PAUSE_MILLISECONDS);
     } else {
       endTyping(view);
     }

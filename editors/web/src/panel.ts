@@ -55,6 +55,7 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
         view.dispatch({ effects: explain.of(meaning.range) });
         const parts = [...messages(view, head), ...explanation(meaning, view, head, actions)];
         patchChildren(here, parts.length > 0 ? parts : [new Text(NOTHING_HERE)]);
+        patchChildren(all, [...list(view)]);
       }
     }
   }
@@ -66,8 +67,8 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
     if (docChanged || selectionSet) {
       side.scrollTo(0, 0);
     }
-    // Don't wait for the server's answers, because the verdict on the old text has to go at once.
-    if (docChanged || hasFindings) {
+    // Remove the verdict on the old text at once, because the server's answers can take seconds.
+    if (docChanged) {
       patchChildren(all, [...list(view)]);
     }
     if (docChanged || selectionSet || hasFindings) {
