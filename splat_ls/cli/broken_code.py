@@ -11,11 +11,11 @@ The rest has no finding:
     a checked file that can't be opened or decoded              error
     a checked module's broken JSON or override file             error
     a broken `--var-file`                                       error, as the option is read (options.py)
-    a named tfvars file that no checked module parses           error
+    a named, broken tfvars file that no module reads            error
     valid code that's nested too deeply                         warning
     a broken file that a checked file depends on                warning
     a tfvars file that's too large, or whose finding is hidden  warning
-    an excluded tfvars file                                     nothing
+    an excluded tfvars file, even a named one                   nothing
 
 An error gives status 2. So does a warning with `--strict`. The summary counts the files that weren't read in full.
 """
@@ -89,21 +89,22 @@ def warn_of_broken_declarations(path: str, workspace: Workspace, skip: Collectio
             problems.coverage.unread.add(file)
 
 
-def reject_unparsed_tfvars(named: Iterable[str], workspace: Workspace, problems: Problems) -> None:
-    """Records an error for each broken file in `named` that the check hasn't parsed, or a commit hook would pass.
+def reject_unreported_tfvars(named: Iterable[str], workspace: Workspace, problems: Problems) -> None:
+    """Records an error for each broken file in `named` that the check hasn't reported, or a commit hook would pass.
 
     For example, no module reads a tfvars file that Git ignores.
     """
     reached = set(map(os.path.realpath, problems.coverage.unread))
     for file in named:
-        is_parsed = os.path.realpath(file) in reached and _is_opened(file, workspace)
-        if not is_parsed and not workspace.is_excluded(file) and (error := workspace.tfvars_error(file)):
+        is_reported = os.path.realpath(file) in reached and _is_opened(file, workspace)
+        if not is_reported and not workspace.is_excluded(file) and (error := workspace.tfvars_error(file)):
             problems.error(error.reason, file, error.line)
 
 
 def _syntax_error_in_tfvars(file: str, folder: str, workspace: Workspace, selection: Selection) -> Report | None:
     """Returns the finding of an unreadable input of the module in `folder`. None if it's hidden, or there's none."""
-    # Take a file of any other name for tfvars, because `var-files` can list a file such as `prod.vars`.
+    # Every input that's neither configuration nor a lock file holds values, whatever its name.
+    # For example, `var-files` can list `prod.vars`.
     if is_module_file(file) or is_lock_file(file) or not _is_opened(file, workspace):
         return None
     tree = workspace.as_tfvars(file)

@@ -81,9 +81,9 @@ def test_the_settings_of_the_file_or_of_its_module_hide_the_finding(splat_ls, fo
     assert splat_ls("check app").status == splat_ls("check vars/prod.tfvars").status == 0
 
 
-def test_a_module_without_variables_reads_the_file_too(splat_ls):
+def test_a_module_without_variables_has_no_environment(splat_ls):
     splat_ls.write({"main.tf": "locals { a = 1 }", "prod.tfvars": BROKEN})
-    assert found(splat_ls) == found(splat_ls, "prod.tfvars") == [("prod.tfvars", "syntax-error")]
+    assert [splat_ls(command).status for command in ("check", "check prod.tfvars")] == [0, 2]
 
 
 @pytest.mark.parametrize(

@@ -49,6 +49,8 @@ def test_without_a_repository_a_named_folder_is_searched(splat_ls, monkeypatch):
     Path("elsewhere").mkdir()
     monkeypatch.chdir("elsewhere")
     assert messages(splat_ls, "..") == UNDECLARED
+    splat_ls.write({"elsewhere/main.tf": CALL.replace("./", "../")})
+    assert messages(splat_ls, ". ../modules/net") == UNDECLARED
 
 
 def test_workers_search_too(splat_ls):

@@ -18,6 +18,14 @@ def test_the_first_diagnostics_have_the_name(tmp_path):
     assert editor.published == ["net/main.tf"]
 
 
+def test_the_other_findings_do_not_wait_for_a_long_search(tmp_path):
+    others = {f"other{number}/main.tf": "" for number in range(150)}
+    write(tmp_path, {**others, "stack/main.tf": CALL.replace("./", "../"), "net/main.tf": CHILD})
+    editor = Editor(tmp_path)
+    assert editor.open("net/main.tf", CHILD).codes == ["unknown-name"]
+    assert editor.published == ["net/main.tf", "net/main.tf"]
+
+
 @pytest.mark.parametrize("has_root", [True, False])
 def test_a_caller_outside_the_workspace_counts_but_is_not_checked(tmp_path, has_root):
     subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
