@@ -257,6 +257,7 @@ def test_a_file_is_not_read_again_for_each_other_file_that_is_fixed(splat_ls, mo
 
     monkeypatch.setattr("builtins.open", counting_open)
     for folder, count in (("few", 2), ("many", 20)):
+        splat_ls.write({f"{folder}/variables.tf": 'variable "hosts" {}\n'})
         splat_ls.write({f"{folder}/{folder}{n}.tf": f"locals {{ ids{n} = var.hosts.*.id }}\n" for n in range(count)})
         assert splat_ls(f"fix --diff {folder}").status == 1
     assert reads["many0.tf"] == reads["few0.tf"] > 0

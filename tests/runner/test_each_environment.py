@@ -228,11 +228,11 @@ def test_the_summary_counts_the_environments_that_were_checked(splat_ls):
     assert splat_ls("check").out.splitlines()[-1].startswith("Checked 2 environments. 1 finding in 1 file.")
 
 
-@pytest.mark.parametrize(("values", "status"), [(OFF, 1), ("on = [", 2)])
-def test_a_folder_of_environments_stands_for_its_files(splat_ls, values, status):
+@pytest.mark.parametrize("values", [OFF, "on = ["])
+def test_a_folder_of_environments_stands_for_its_files(splat_ls, values):
     splat_ls.write({"main.tf": SWITCH, "envs/dev.tfvars": values})
     assert splat_ls("check envs") == splat_ls("check envs/dev.tfvars")
-    assert splat_ls("check envs").status == status
+    assert splat_ls("check envs").status == 1
 
 
 @pytest.mark.parametrize(
@@ -288,13 +288,9 @@ def test_a_named_environment_stands_for_its_module(splat_ls):
     ("text", "reason"),
     [("on = {\n  a = { b = 1\n}\n", "A `{` in this value isn't closed"), ("on = [1 2]", "Can't parse")],
 )
-def test_an_environment_that_does_not_parse_is_only_an_error_if_it_is_named(splat_ls, text, reason):
+def test_an_environment_that_does_not_parse_is_named_with_the_reason(splat_ls, text, reason):
     splat_ls.write({"main.tf": SWITCH, "envs/prod.tfvars": text})
-    for arguments, status, level in (("--ignore syntax-error", 0, "warning"), ("envs/prod.tfvars", 2, "error")):
-        ran = splat_ls(f"check {arguments}")
-        (line,) = ran.err.splitlines()
-        assert ran.status == status
-        assert line.startswith(f"{level}: envs/prod.tfvars:1: {reason}")
+    assert splat_ls("check envs/prod.tfvars").out.startswith(f"envs/prod.tfvars:1:1: error[syntax-error]: {reason}")
 
 
 def test_a_named_file_that_no_module_reads_has_to_parse_unless_it_is_excluded(splat_ls):
@@ -305,7 +301,7 @@ def test_a_named_file_that_no_module_reads_has_to_parse_unless_it_is_excluded(sp
 
 def test_a_listed_file_with_any_name_has_to_parse(splat_ls):
     splat_ls.write({"main.tf": SWITCH, "on.json": "{", "data.json": "{", ".splat-ls.toml": 'var-files = ["on.json"]'})
-    assert splat_ls("check --modules on.json").status == 2
+    assert splat_ls("check --modules on.json").status == 1
     assert splat_ls("check --modules data.json").status == 0
 
 

@@ -42,38 +42,37 @@ def test_the_summary_admits_a_hidden_error(splat_ls, options, files):
     assert (ran.status, ran.out, ran.err) == (0, f"No findings in 1 file. {UNREAD}", "")
 
 
-def test_a_baseline_accepts_only_the_old_error(splat_ls):
+@pytest.mark.parametrize("options", ["--select legacy-splat", "--select typecheck", "--strict"])
+def test_an_option_does_not_change_the_finding(splat_ls, options):
     splat_ls.write({"main.tf": BROKEN})
-    splat_ls("check --baseline b.json --update-baseline")
-    assert splat_ls("check --baseline b.json").status == 0
-    splat_ls.write({"main.tf": STRAY + BROKEN})
-    assert "1 finding in 1 file" in splat_ls("check --baseline b.json").out
+    ran = splat_ls(f"check {options}")
+    assert ran.status == 1
+    assert ran == splat_ls("check")
 
 
-@pytest.mark.parametrize("command", ["fix", "check --select legacy-splat"])
-def test_only_a_warning(splat_ls, command):
+def test_fix_only_warns(splat_ls):
     splat_ls.write({"main.tf": BROKEN})
-    ran = splat_ls(command)
+    ran = splat_ls("fix")
     assert (ran.status, ran.err) == (0, "warning: main.tf:3: Unexpected `o`, expected `:`\n")
     assert "syntax-error" not in ran.out
 
 
-@pytest.mark.parametrize("files", [{"main.tf": "locals {\n  a: [\n    x[*].id]\n}\n"}, {"override.tf": STRAY}])
-@pytest.mark.parametrize("options", ["", "--ignore syntax-error", "--select legacy-splat"])
-def test_an_error_with_status_2_is_named_once(splat_ls, files, options):
-    splat_ls.write(files)
+@pytest.mark.parametrize(("options", "findings"), [("", 1), ("--ignore syntax-error", 0)])
+def test_a_broken_override_file_is_named_once(splat_ls, options, findings):
+    splat_ls.write({"override.tf": STRAY})
     ran = splat_ls(f"check {options}")
     assert (ran.status, len(ran.err.splitlines())) == (2, 1)
-    assert ran.out.count("a: ") == (0 if options else 1)
+    assert ran.out.count("error[syntax-error]") == findings
     assert len(splat_ls(f"fix {options}").err.splitlines()) == 1
 
 
 @pytest.mark.parametrize("output_format", ["full", "concise", "json", "sarif", "github", "gitlab"])
-def test_an_error_beside_a_splat_is_a_finding_too(splat_ls, output_format):
-    ran = splat_ls(f"check --format {output_format} -", "locals {\n  a = concat(var.a[*].id, var.)\n}\n")
-    assert ran.status == 2
-    assert ran.out.count("expected a name") == ran.out.count("expected a name. This code") + 1
-    assert "This code can't be checked in full" in ran.err
+def test_an_error_beside_a_splat_is_an_ordinary_finding(splat_ls, output_format):
+    code = "locals {\n  a = concat(var.a[*].id, var.)\n}\n"
+    ran = splat_ls(f"check --format {output_format} -", code)
+    assert ran.status == 1
+    assert (ran.out + ran.err).count("expected a name") == 1
+    assert splat_ls(f"check --format {output_format} --ignore syntax-error -", code).status == 0
 
 
 def test_a_file_that_is_not_checked_only_gets_a_warning(splat_ls):

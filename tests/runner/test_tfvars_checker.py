@@ -189,7 +189,7 @@ def test_a_baseline_follows_the_file(splat_ls):
     assert [os.path.basename(new["filename"]) for new in findings(splat_ls, "--baseline b.json")] == ["prod.tfvars"]
 
     splat_ls.write({"envs/dev.tfvars": "queues = [", "envs/prod.tfvars": "queues = {}"})
-    assert stored("") == [("envs/dev.tfvars", "Can't parse this value"), *accepted]
+    assert stored("") == accepted
     splat_ls.write({"envs/dev.tfvars": "queues = {}"})
     assert stored("") == []
 

@@ -132,7 +132,9 @@ def test_the_block_is_still_checked_and_fixed(splat_ls):
 )
 def test_tfvars(splat_ls, line, message):
     splat_ls.write({"main.tf": 'variable "a" {}\n', "dev.tfvars": f'a = "~"\n{line}\n'.replace("~", "\u00a0")})
-    assert splat_ls("check dev.tfvars").err == f"error: dev.tfvars:2: {message}\n"
+    finding = splat_ls("check dev.tfvars").out.splitlines()[0]
+    assert finding.startswith("dev.tfvars:2:")
+    assert f"error[syntax-error]: {message}. To skip this file" in finding
 
 
 @pytest.mark.engine
