@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from splat_ls.hcl.syntax.parse_errors import ParseErrorKind, parse_errors
+from splat_ls.hcl.syntax.parse_errors import ParseErrorKind
 from splat_ls.hcl.syntax.tree import Tree
 from tests.support.engine import SEED, binary
+from tests.support.trees import all_parse_errors
 
 ROOT = Path(__file__).parents[2]
 VALID = sorted(
@@ -71,7 +72,7 @@ def test_only_what_fmt_refuses_is_a_syntax_error(tmp_path):
     for number in range(1_000):
         text = mutated(rng.choice(VALID).read_text("utf-8"), rng)
         (tmp_path / f"{number}.tf").write_text(text, "utf-8")
-        if any(error.kind is not ParseErrorKind.UNSUPPORTED for error in parse_errors(Tree.of(text))):
+        if any(error.kind is not ParseErrorKind.UNSUPPORTED for error in all_parse_errors(Tree.of(text))):
             reported.add(f"{number}.tf")
 
     refused = refused_files(tmp_path)
@@ -87,7 +88,7 @@ def test_a_slip_in_a_block_is_one_error_if_fmt_refuses_it(tmp_path):
     for number in range(1_000):
         text = with_slip_in_block(rng.choice(VALID).read_text("utf-8") + SHORT_BLOCKS, rng)
         (tmp_path / f"{number}.tf").write_text(text, "utf-8")
-        if errors := list(parse_errors(Tree.of(text))):
+        if errors := list(all_parse_errors(Tree.of(text))):
             error_counts[f"{number}.tf"] = len(errors)
 
     refused = refused_files(tmp_path)

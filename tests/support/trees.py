@@ -3,6 +3,7 @@
 from typing import Any
 
 from splat_ls.hcl.syntax.items import Block
+from splat_ls.hcl.syntax.parse_errors import parse_errors, section_errors
 from splat_ls.hcl.syntax.tree import Tree
 
 
@@ -16,3 +17,8 @@ def shape(block: Block | None) -> Any:
 
 def sections(tree: Tree) -> list[Any]:
     return [(section.text, section.shares_last_line, shape(section.block)) for section in tree.sections]
+
+
+def all_parse_errors(tree):
+    """Yields the syntax errors of a whole file."""
+    return parse_errors(tree, {section: section_errors(section) for section in tree.sections})

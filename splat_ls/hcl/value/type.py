@@ -114,23 +114,6 @@ class Type(Record):
             return Type(self.kind, attributes=dict(zip(self.attributes, members, strict=True)))
         return Type(self.kind, items=tuple(members))
 
-    def __str__(self) -> str:
-        match self.kind:
-            case Kind.UNKNOWN:
-                return " or ".join(sorted(kind.value for kind in self.among)) or "unknown"
-            case Kind.LIST | Kind.SET | Kind.MAP:
-                return f"{self.kind.value}({_inner(self.element)})"
-            case Kind.TUPLE if self.items is not None:
-                return f"tuple([{', '.join(map(_inner, self.items))}])"
-            case Kind.OBJECT if self.attributes is not None:
-                attributes = ", ".join(f"{name} = {_inner(type_)}" for name, type_ in self.attributes.items())
-                return f"object({{ {attributes} }})" if attributes else "object({})"
-        return str(self.kind.value)
-
-
-def _inner(of: Type | None) -> str:
-    return "any" if of is None or of.kind is Kind.UNKNOWN else str(of)
-
 
 UNKNOWN_TYPE: Final = Type(Kind.UNKNOWN)
 UNTYPED: Final = Type(Kind.UNTYPED)

@@ -15,6 +15,7 @@ from tests.support.answer import Answer, confirms, evaluated, false_claim, scope
 from tests.support.engine import ask
 from tests.support.partly_known import partly_known
 from tests.support.random_expressions import LOCALS, random_expressions
+from tests.support.type_text import type_text
 
 STORED = json.loads((Path(__file__).parents[2] / "cases" / "engine.json").read_text("utf-8"), parse_float=Decimal)
 """For each expression the summary of an error, or type, value, and true if the value is sensitive."""
@@ -43,7 +44,7 @@ def test_partly_known_values() -> None:
         scope = Scope(lambda words, values=values: (values[words[1]], 2) if words[1:] else None)  # type: ignore[misc]
         texts = random.sample([text for text in ANSWERS if "local." in text], 100)
         wrong = {text: claim for text in texts if (claim := false_claim(text, scope, ANSWERS[text]))}
-        assert not wrong, {name: str(value.type) for name, value in values.items()}
+        assert not wrong, {name: type_text(value.type) for name, value in values.items()}
 
 
 @pytest.mark.engine

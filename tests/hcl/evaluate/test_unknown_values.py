@@ -20,6 +20,7 @@ from splat_ls.hcl.value.value import (
     unknown_value,
 )
 from tests.support.answer import evaluated
+from tests.support.type_text import type_text
 
 VARIABLES = {
     "any": "any",
@@ -109,7 +110,7 @@ SCOPE = Scope(lookup)
 )
 def test_type(text: str, type_: str) -> None:
     value = evaluated(text, SCOPE)
-    assert (value.error or str(value.type)) == type_
+    assert (value.error or type_text(value.type)) == type_
 
 
 @pytest.mark.parametrize(
@@ -145,7 +146,7 @@ def test_loop_scope() -> None:
     loop = parse_expression("[for k, n in var.nets : n.tags[*] if n.tags != null]")
     assert loop is not None
     scope = loop_scope(loop, SCOPE)  # type: ignore[arg-type]
-    assert str(evaluated("n.cidr", scope).type) == "string"
+    assert type_text(evaluated("n.cidr", scope).type) == "string"
     assert evaluated("n.tags", scope).null is Nullness.NEVER
 
 
@@ -153,7 +154,7 @@ def test_apply_steps() -> None:
     chain = parse_expression("x[*].size")
     assert chain is not None
     steps = chain.steps  # type: ignore[union-attr]
-    assert str(apply_steps(evaluated("var.disks", SCOPE), steps, SCOPE).type) == "list(number)"
+    assert type_text(apply_steps(evaluated("var.disks", SCOPE), steps, SCOPE).type) == "list(number)"
     assert apply_steps(evaluate(chain, SCOPE), steps, SCOPE).error is None
 
 
@@ -177,7 +178,7 @@ def test_an_optional_attribute_may_have_its_default(argument, size):
 
 
 def test_a_bare_list_keeps_its_elements():
-    assert str(passed("var.disks[*].size", "list").type) == "list(number)"
+    assert type_text(passed("var.disks[*].size", "list").type) == "list(number)"
 
 
 def passed(argument, type_):

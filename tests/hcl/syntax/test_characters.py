@@ -6,10 +6,10 @@ import subprocess
 
 import pytest
 
-from splat_ls.hcl.syntax.parse_errors import parse_errors
 from splat_ls.hcl.syntax.tree import Tree
 from tests.support.engine import SEED, binary
 from tests.support.findings import codes
+from tests.support.trees import all_parse_errors
 
 SPACE = "Unexpected no-break space (U+00A0)"
 ZERO_WIDTH = "Unexpected zero width space (U+200B)"
@@ -30,7 +30,7 @@ BLOCKS = f'resource "a" b {{\n{VALUES}\n  rule {{ port = 80 }}\n  rule {{\n  }}\
 def errors_of(text):
     """Returns `(line, message)` for each error. A `~` in `text` stands for a no-break space."""
     tree = Tree.of(text.replace("~", "\u00a0"))
-    return sorted((tree.document.line_at(error.span.start) + 1, error.reason) for error in parse_errors(tree))
+    return sorted((tree.document.line_at(error.span.start) + 1, error.reason) for error in all_parse_errors(tree))
 
 
 @pytest.mark.parametrize(

@@ -7,12 +7,11 @@ from itertools import count
 import pytest
 
 from splat_ls.base.span import difference
-from splat_ls.hcl.syntax.parse_errors import parse_errors
 from splat_ls.hcl.syntax.tree import Tree
 from tests.support.engine import SEED, binary
 from tests.support.findings import codes
 from tests.support.terraform import write
-from tests.support.trees import sections
+from tests.support.trees import all_parse_errors, sections
 
 NESTED = {
     "resource acme_host a": ["dynamic disk", "action", "import", "output", "override_action", "test", "variables"],
@@ -115,7 +114,7 @@ def types_of(text):
 
 
 def reasons(text):
-    return [error.reason for error in parse_errors(Tree.of(text))]
+    return [error.reason for error in all_parse_errors(Tree.of(text))]
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

@@ -3,8 +3,8 @@
 import pytest
 
 from splat_ls.base.span import Span, TextEdit
-from splat_ls.hcl.syntax.parse_errors import parse_errors
 from splat_ls.hcl.syntax.tree import Tree
+from tests.support.trees import all_parse_errors
 
 PARENTHESES = "Put parentheses around the whole value"
 LATE_BRACE = "A block's `{` must be on the same line as its header"
@@ -14,7 +14,7 @@ AFTER_BLOCK = "Expected a line break after this `}`"
 
 
 def errors_of(text):
-    return list(parse_errors(Tree.of(text)))
+    return list(all_parse_errors(Tree.of(text)))
 
 
 def in_locals(value):
@@ -182,5 +182,5 @@ def test_valid_code(text):
 
 def test_an_edit_of_the_next_block_can_add_or_remove_the_missing_line_break():
     joined = Tree.of("a {\n}\n").edited(TextEdit(Span(5, 6), " b {}"))
-    assert [error.reason for error in parse_errors(joined)] == [AFTER_BLOCK]
-    assert list(parse_errors(joined.edited(TextEdit(Span(5, 10), "")))) == []
+    assert [error.reason for error in all_parse_errors(joined)] == [AFTER_BLOCK]
+    assert list(all_parse_errors(joined.edited(TextEdit(Span(5, 10), "")))) == []

@@ -10,6 +10,7 @@ from splat_ls.hcl.value.scope import Scope
 from tests.support.answer import evaluated, false_claim
 from tests.support.engine import ask
 from tests.support.partly_known import partly_known
+from tests.support.type_text import type_text
 
 FAMILIES = [
     ["[]", "[@]", "[@, @]", "tolist([@])", "toset([@])"],
@@ -45,5 +46,5 @@ def test_partly_known_operands():
         for _ in range(5):
             bound = {name: partly_known(evaluated(literal, Scope()), random) for name, literal in operands.items()}
             if claim := false_claim(use, Scope(bound=bound), answer):
-                wrong[text] = f"{text} with {bound['A'].type} and {bound['B'].type}: {claim}"
+                wrong[text] = f"{text} with {type_text(bound['A'].type)} and {type_text(bound['B'].type)}: {claim}"
     assert not wrong, "\n".join(wrong.values())

@@ -9,6 +9,7 @@ from splat_ls.terraform.module.locations import locate
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
+from tests.support.type_text import type_text
 
 TEXT = """\
 # A comment
@@ -95,7 +96,7 @@ def test_json_declares_the_same_things() -> None:
     module = module_of({"a.tf.json": JSON, "m/a.tf.json": '{ "output": { "o": { "value": "${[1]}" } } }'})
     given = "object({ n = number })"
     data = f"object({{ id = string, input = {given}, output = {given}, triggers_replace = any }})"
-    types = {address: str(value_at(module, address).type) for address in module.addresses}
+    types = {address: type_text(value_at(module, address).type) for address in module.addresses}
     assert types == {
         "var.v": "list(object({ a = string }))",
         "local.x": "list(string)",

@@ -10,6 +10,7 @@ from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.index.file_names import Tool, tool_of
 from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
+from tests.support.type_text import type_text
 
 
 def local(value: str) -> str:
@@ -34,7 +35,7 @@ def local(value: str) -> str:
     ],
 )
 def test_files_of_a_module(files: Mapping[str, str], expected: str) -> None:
-    assert str(value_at(module_of(files), "local.x").type) == expected
+    assert type_text(value_at(module_of(files), "local.x").type) == expected
 
 
 @pytest.mark.parametrize(
@@ -52,7 +53,7 @@ def test_files_of_a_module(files: Mapping[str, str], expected: str) -> None:
 )
 def test_terraform_and_opentofu_read_different_files(files: Mapping[str, str], expected: Mapping[str, str]) -> None:
     found = {path: value_at(module_of(files, tool=tool_of(path, files)), "local.x").type for path in expected}
-    assert {path: str(type_) for path, type_ in found.items()} == expected
+    assert {path: type_text(type_) for path, type_ in found.items()} == expected
 
 
 RESOURCE = 'resource "terraform_data" "a" {\n  ARGUMENT\n}\n'

@@ -6,6 +6,7 @@ import pytest
 
 from splat_ls.terraform.semantic.context import AttributeContext
 from tests.support.modules import module_of
+from tests.support.type_text import type_text
 
 VARIABLES = """\
 variable "servers" {
@@ -29,7 +30,7 @@ def type_at(text: str, **more: str) -> str:
     assert found
     _, placed = found
     assert placed.attribute.value
-    return str(AttributeContext.of(module, placed).inference.value.type)
+    return type_text(AttributeContext.of(module, placed).inference.value.type)
 
 
 @pytest.mark.parametrize(

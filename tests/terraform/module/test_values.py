@@ -7,6 +7,7 @@ import pytest
 from splat_ls.hcl.value.value import Nullness, Tristate, Value
 from splat_ls.terraform.module.values import value_at
 from tests.support.modules import module_of
+from tests.support.type_text import type_text
 
 VARIABLES = """\
 variable "list" {
@@ -52,7 +53,7 @@ variable "typing" {
 )
 def test_variables(name: str, type_: str, null: Nullness, sensitive: Tristate) -> None:
     value = value_at(module_of(VARIABLES), f"var.{name}")
-    assert (str(value.type), value.null, value.sensitive) == (type_, null, sensitive)
+    assert (type_text(value.type), value.null, value.sensitive) == (type_, null, sensitive)
 
 
 def evaluated(text: str, expression: str = "", **more: str) -> Value:
@@ -93,7 +94,7 @@ def test_repeated_blocks(argument: str, type_: str, null: Nullness, length: int 
     text = RESOURCE.replace("ARGUMENT", argument)
     for kind, address in (("resource", "aws_vpc.x"), ("data", "data.aws_vpc.x"), ("ephemeral", "ephemeral.aws_vpc.x")):
         value = evaluated(text.replace("resource", kind), address)
-        assert (str(value.type), value.null, value.length, value.origin) == (type_, null, length, address)
+        assert (type_text(value.type), value.null, value.length, value.origin) == (type_, null, length, address)
         assert value.is_instance_map is ("for_each" in argument)
 
 
@@ -117,9 +118,9 @@ def test_attributes_that_are_only_known_after_apply(expression: str, is_computed
 
 def test_terraform_data_has_the_types_of_its_arguments() -> None:
     text = 'resource "terraform_data" "x" {\n  count = 1\n  input = { a = ["b", count.index] }\n}\n'
-    assert str(evaluated(text, "terraform_data.x[0].input").type) == "object({ a = tuple([string, number]) })"
-    assert str(evaluated(text, "terraform_data.x[0].output.a").type) == "tuple([string, number])"
-    assert str(evaluated(text, "terraform_data.x[0].id").type) == "string"
+    assert type_text(evaluated(text, "terraform_data.x[0].input").type) == "object({ a = tuple([string, number]) })"
+    assert type_text(evaluated(text, "terraform_data.x[0].output.a").type) == "tuple([string, number])"
+    assert type_text(evaluated(text, "terraform_data.x[0].id").type) == "string"
     assert evaluated(text, "terraform_data.x[0].triggers_replace").data is None
 
 
@@ -155,7 +156,7 @@ output "secret" {
     ],
 )
 def test_outputs_of_modules(argument: str, expression: str, type_: str) -> None:
-    assert str(evaluated(CALL.replace("ARGUMENT", argument), expression, child=CHILD).type) == type_
+    assert type_text(evaluated(CALL.replace("ARGUMENT", argument), expression, child=CHILD).type) == type_
 
 
 def test_outputs_belong_to_the_call() -> None:
@@ -168,7 +169,7 @@ def test_outputs_belong_to_the_call() -> None:
 @pytest.mark.parametrize("source", ['"./gone"', '"terraform-aws-modules/vpc/aws"', "var.source", ""])
 def test_modules_that_can_not_be_read(source: str) -> None:
     value = evaluated(CALL.replace('"./child"', source).replace("ARGUMENT", "count = 1"), "module.m[0].anything")
-    assert (str(value.type), value.error) == ("unknown", None)
+    assert (type_text(value.type), value.error) == ("unknown", None)
 
 
 @pytest.mark.parametrize(
@@ -190,10 +191,10 @@ def test_cycles_are_unknown_whoever_asks_first() -> None:
     for first in "abcde":
         module = module_of(text)
         value_at(module, f"local.{first}")
-        types = [str(value_at(module, f"local.{name}").type) for name in "abcde"]
+        types = [type_text(value_at(module, f"local.{name}").type) for name in "abcde"]
         assert types == ["unknown"] * 5
 
 
 def test_long_chains_end() -> None:
     text = "".join(f"  a{number} = [local.a{number + 1}]\n" for number in range(2000))
-    assert str(value_at(module_of(f"locals {{\n{text}}}\n"), "local.a0").type).startswith("tuple")
+    assert type_text(value_at(module_of(f"locals {{\n{text}}}\n"), "local.a0").type).startswith("tuple")
