@@ -45,11 +45,10 @@ def _alike(sets: Sequence[Value]) -> tuple[Type, list[Value]]:
     """Returns the common element type of the sets, and the sets converted to that element type."""
     types = [set_.type.element or UNKNOWN_TYPE for set_ in sets if set_.data != () or set_.type.element != UNTYPED]
     common = unify(types) if types else UNTYPED
-    converted = [convert(set_, Type(Kind.SET, common), EvalState()) for set_ in sets]
-    found = [value for value in converted if value]
-    if common is None or (common == UNTYPED and len(set(types)) > 1) or len(found) < len(sets):
+    converted = all_or_none([convert(set_, Type(Kind.SET, common), EvalState()) for set_ in sets])
+    if common is None or (common == UNTYPED and len(set(types)) > 1) or converted is None:
         raise EvaluationError(CALL_FAILED, FailureKind.TYPE)
-    return common, found
+    return common, converted
 
 
 def _some(sets: Sequence[Value]) -> Value:

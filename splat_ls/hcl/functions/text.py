@@ -118,8 +118,6 @@ def _formatted(verb: str, value: Any) -> str | None:
 
 
 def _sum(numbers: list[Number]) -> Number | None:
-    if not numbers:
-        raise ValueError
     return sum(numbers) if all(type(number) is int for number in numbers) else None
 
 
@@ -139,12 +137,6 @@ def _range(*numbers: Number) -> list[Number] | None:
     return list(range(start, end, step))
 
 
-def _sort(texts: list[str | None]) -> list[str]:
-    if None in texts:
-        raise ValueError
-    return sorted(text for text in texts if text is not None)
-
-
 FUNCTIONS: Final[Mapping[str, Callable[..., Any]]] = {
     "abs": lambda number: abs(number) if isinstance(number, int) else number.copy_abs(),
     "alltrue": all,
@@ -162,7 +154,7 @@ FUNCTIONS: Final[Mapping[str, Callable[..., Any]]] = {
     "min": lambda *numbers: min(numbers),
     "range": _range,
     "replace": _replace,
-    "sort": _sort,
+    "sort": sorted,  # `checked_arguments` has refused null elements.
     "split": lambda separator, text: text.split(separator) if separator else list(text),
     "startswith": str.startswith,
     "strcontains": str.__contains__,

@@ -64,20 +64,18 @@ def calculate(operator: str, left: Number, right: Number) -> Value | None:
         return None if operator == "/" and left == 0 else UNKNOWN_NUMBER
     if not (_is_binary(left) and _is_binary(right)):
         return UNKNOWN_NUMBER
-    a = Decimal(left)
-    b = Decimal(right)
     try:
         match operator:
             case "+":
-                result = _EXACT.add(a, b)
+                result = _EXACT.add(left, right)
             case "-":
-                result = _EXACT.subtract(a, b)
+                result = _EXACT.subtract(left, right)
             case "*":
-                result = _EXACT.multiply(a, b)
+                result = _EXACT.multiply(left, right)
             case "/":
-                result = _EXACT.divide(a, b)
+                result = _EXACT.divide(left, right)
             case _:
-                result = _EXACT.remainder(a, b)
+                result = _EXACT.remainder(left, right)
     except Inexact:
         return UNKNOWN_NUMBER
     is_usual = result.is_finite() and not (result.is_zero() and result.is_signed())
