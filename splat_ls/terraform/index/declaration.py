@@ -159,6 +159,11 @@ def nested_blocks(block: Block, type_: str) -> list[Block]:
     return [inner for inner in block.blocks if inner.type == type_]
 
 
+def generated_type(block: Block) -> str:
+    """Returns the type of a nested block. For `dynamic "a"`, that's `a`."""
+    return "".join(block.labels) if block.type == "dynamic" else block.type
+
+
 def owner_address(placed: PlacedAttribute) -> str | None:
     """Returns the address of the declaration that an attribute belongs to, such as `local.ids` or `aws_vpc.main`."""
     top = placed.blocks[0]

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute
-from splat_ls.terraform.index.declaration import Declaration, nested_blocks
+from splat_ls.terraform.index.declaration import Declaration, generated_type, nested_blocks
 from splat_ls.terraform.index.file_names import is_override
 
 
@@ -31,7 +31,7 @@ def _replaces(override: Block, placed: PlacedAttribute) -> bool:
     # `lifecycle` is merged argument by argument. Any other nested block is replaced as a whole.
     if nested.type == "lifecycle":
         return any(lifecycle.attribute(name) for lifecycle in nested_blocks(override, "lifecycle"))
-    return _generated_type(nested) in _nested_types(override)
+    return generated_type(nested) in _nested_types(override)
 
 
 def _nested_types(block: Block) -> Iterator[str]:
@@ -39,9 +39,5 @@ def _nested_types(block: Block) -> Iterator[str]:
 
     Attributes are included because a nested block in a JSON file, such as `"ingress": { … }`, is read as an attribute.
     """
-    yield from map(_generated_type, block.blocks)
+    yield from map(generated_type, block.blocks)
     yield from (attribute.name for _, attribute in block.attributes)
-
-
-def _generated_type(block: Block) -> str:
-    return "".join(block.labels) if block.type == "dynamic" else block.type

@@ -10,7 +10,7 @@ from typing import Final
 from splat_ls.hcl.evaluate.inference import Expectation
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.hcl.value.type import BOOL, ITERABLE, MAPS, NUMBER, STRING, Kind, one_of
-from splat_ls.terraform.index.declaration import Declaration, Repetition
+from splat_ls.terraform.index.declaration import Declaration, Repetition, generated_type
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.providers import schema_of
@@ -76,9 +76,5 @@ def _declared_type(declaration: Declaration | None) -> Expectation:
 def _nested_names(blocks: Sequence[Block]) -> Iterator[str]:
     """Yields the path of nested blocks in a provider's schema. `dynamic "a"` and its `content` yield just `a`."""
     for outer, block in pairwise(blocks):
-        if outer.type == "dynamic":
-            continue
-        if block.type == "dynamic":
-            yield "".join(block.labels)
-        else:
-            yield block.type
+        if outer.type != "dynamic":
+            yield generated_type(block)
