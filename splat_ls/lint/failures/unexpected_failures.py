@@ -31,6 +31,7 @@ from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import binding_iteration
 from splat_ls.terraform.semantic.references import leading_address
+from splat_ls.terraform.semantic.splat_site import innermost
 
 
 def unexpected_failures(attribute: AttributeContext) -> list[FailureSite]:
@@ -66,9 +67,7 @@ def would_parse_strings(actual: Value, expected: Type) -> bool:
     """
     while expected.element:
         expected = expected.element
-    while actual.is_sequence:
-        actual = actual.each
-    return expected in (NUMBER, BOOL) and actual.type.kind is Kind.STRING
+    return expected in (NUMBER, BOOL) and innermost(actual).type.kind is Kind.STRING
 
 
 def is_intended(site: FailureSite) -> bool:

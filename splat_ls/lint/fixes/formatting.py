@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise
-from typing import Final, TypeAlias
+from typing import TypeAlias
 
 from splat_ls.base.span import Span, TextEdit, apply_edits, difference
-from splat_ls.hcl.syntax.lexer import Token
+from splat_ls.hcl.syntax.lexer import CLOSING, OPENING, Token
 from splat_ls.hcl.syntax.unparse import tokens_with_trivia
 
 _Line: TypeAlias = Sequence[Token]
-
-_OPENING: Final = frozenset({"LPAR", "LBRACK", "LBRACE", "INTERPOLATION", "CONTROL"})
-_CLOSING: Final = frozenset({"RPAR", "RBRACK", "RBRACE", "CLOSE_SEQUENCE"})
 
 
 def keep_formatted(text: str, edits: tuple[TextEdit, ...]) -> tuple[TextEdit, ...]:
@@ -74,7 +71,7 @@ def _levels(lines: Sequence[_Line]) -> Iterator[int]:
 
 def _balance(tokens: Sequence[Token]) -> int:
     """Returns how many more brackets are opened than closed."""
-    return sum((token.type in _OPENING) - (token.type in _CLOSING) for token in tokens)
+    return sum((token.type in OPENING) - (token.type in CLOSING) for token in tokens)
 
 
 def _aligned(text: str, find: Callable[[_Line], int]) -> str:

@@ -25,10 +25,10 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Value
 from splat_ls.lint.heuristics.instance_keys import keys_of_neighbors, likely_keys, own_keys
-from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.lint.heuristics.switches import names_switch
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.references import canonical, is_literal_index, number_of, whole_block
+from splat_ls.terraform.semantic.references import canonical, is_literal_index, number_of
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
 
@@ -87,7 +87,7 @@ def late_index(skipped: SkippedKey) -> LateIndex | None:
     if last not in candidates or value_before(last).type.kinds:
         return None
     # Don't prefer a number other than 0 for a switch, because validation can't tell that `x[1]` never exists.
-    lacks_instance = number_of(node.steps[last]) not in (0, None) and _is_switch(context, collection)
+    lacks_instance = number_of(node.steps[last]) not in (0, None) and names_switch(context, collection)
     if _is_probably_single(node, last) and not lacks_instance:
         return LateIndex(last, Likelihood.PROBABLE)
     return LateIndex(last, Likelihood.POSSIBLE)
@@ -116,7 +116,7 @@ def _likelihood_of_own_index(skipped: SkippedKey, index: IndexStep, attribute: V
     # For example, with `count = length(x)`, `x.ips[count.index]` means `x[count.index].ips`.
     # A switch doesn't count, because its only instance may hold the list that the index is meant for.
     is_in_step = _key_code(context, index) in _matching_keys(context, skipped.collection)
-    if is_in_step and not _is_switch(context, skipped.collection):
+    if is_in_step and not names_switch(context, skipped.collection):
         return Likelihood.PROBABLE
     return Likelihood.AMBIGUOUS
 
@@ -168,11 +168,6 @@ def _key_code(context: NodeContext, index: IndexStep) -> str:
 def _is_iterated(context: NodeContext, collection: Expression) -> bool:
     wanted = canonical(context.module, collection)
     return any(canonical(context.module, iteration.source.node) == wanted for iteration in iterations(context))
-
-
-def _is_switch(context: NodeContext, collection: Expression) -> bool:
-    block = whole_block(context, collection)
-    return block is not None and is_switch(context.module, block)
 
 
 def _is_probably_single(node: Traversal, index_at: int) -> bool:

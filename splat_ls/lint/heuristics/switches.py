@@ -52,12 +52,17 @@ def is_switch(module: Module, block: Declaration) -> bool:
     return block.repetition is Repetition.ENABLED
 
 
+def names_switch(context: NodeContext, node: Expression) -> bool:
+    """Returns whether `node` refers to a whole block with at most one instance."""
+    block = whole_block(context, node)
+    return block is not None and is_switch(context.module, block)
+
+
 def has_at_most_one(splat: Splat) -> bool:
     """Returns whether a splat's source is a single value, or a block with at most one instance."""
     if splat.role is SplatRole.SINGLE:
         return True
-    block = whole_block(splat.context, splat.site.source)
-    return block is not None and is_switch(splat.context.module, block)
+    return names_switch(splat.context, splat.site.source)
 
 
 def is_switch_iteration(iteration: Iteration) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 from splat_ls.base.markup import code_span
@@ -67,5 +67,10 @@ def all_names(names: Sequence[str]) -> str:
 
     Every name is shown in full, because the names are missing arguments or template variables that the user has to add.
     """
-    *others, last = map(code_span, names)
-    return f"{', '.join(others)} and {last}" if others else last
+    return listed(map(code_span, names))
+
+
+def listed(words: Iterable[str], conjunction: str = "and") -> str:
+    """Joins words for a sentence, as in "a, b and c"."""
+    *others, last = words
+    return f"{', '.join(others)} {conjunction} {last}" if others else last

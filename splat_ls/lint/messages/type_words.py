@@ -10,7 +10,7 @@ from splat_ls.hcl.value.convert import Fit, fit, missing_attribute
 from splat_ls.hcl.value.type import MAPS, SEQUENCES, Kind, Type
 from splat_ls.hcl.value.unify import unify
 from splat_ls.hcl.value.value import Value
-from splat_ls.lint.messages.phrases import as_code
+from splat_ls.lint.messages.phrases import as_code, listed
 
 ANY_KEY: Final = "[…]"
 """Stands for any key of a map in a message. `[*]` would mislead, because a splat doesn't iterate over a map."""
@@ -20,13 +20,13 @@ _COLLECTION_NOUNS: Final = dict.fromkeys(SEQUENCES, "list") | dict.fromkeys(MAPS
 
 def a_kind(type_: Type) -> str:
     """Returns the kind of a type with its article: `a list`, `an object`."""
-    nouns = _alternatives(_nouns(type_))
+    nouns = listed(_nouns(type_), conjunction="or")
     return f"an {nouns}" if nouns[0] == "o" else f"a {nouns}"
 
 
 def plural_kind(type_: Type) -> str:
     """Returns the kind of a type in the plural: `lists`. Several possible kinds give `bools, lists or maps`."""
-    return _alternatives([f"{noun}s" for noun in _nouns(type_)])
+    return listed([f"{noun}s" for noun in _nouns(type_)], conjunction="or")
 
 
 def _nouns(type_: Type) -> list[str]:
@@ -37,11 +37,6 @@ def _nouns(type_: Type) -> list[str]:
         # This is the type that `for_each` expects. Don't call the set a list, because `for_each` rejects lists.
         return ["map", "set"]
     return sorted({_COLLECTION_NOUNS.get(kind, str(kind.value)) for kind in type_.kinds}) or ["value"]
-
-
-def _alternatives(words: Sequence[str]) -> str:
-    *others, last = words
-    return f"{', '.join(others)} or {last}" if others else last
 
 
 def is_same_collection(first: Type, second: Type) -> bool:
@@ -75,10 +70,10 @@ def missing_names(expected: Type, actual: Value) -> str | None:
     """Lists the required attributes that an object lacks. Of four or more, it names two and counts the rest."""
     if not missing_attribute(actual, expected):
         return None
-    *others, last = map(as_code, sorted(expected.required.difference(actual.names or ())))
-    if len(others) > 2:
-        return f"{others[0]}, {others[1]} and {len(others) - 1} more attributes"
-    return f"{', '.join(others)} and {last}" if others else last
+    names = [as_code(name) for name in sorted(expected.required.difference(actual.names or ()))]
+    if len(names) > 3:
+        return f"{names[0]}, {names[1]} and {len(names) - 2} more attributes"
+    return listed(names)
 
 
 class Difference(Record):

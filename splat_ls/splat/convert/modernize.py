@@ -21,12 +21,12 @@ from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count
-from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.lint.heuristics.switches import is_switch, names_switch
 from splat_ls.splat.convert.conversion import Conversion
 from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.references import number_of, whole_block
+from splat_ls.terraform.semantic.references import number_of
 from splat_ls.terraform.semantic.splat_site import never_fails
 from splat_ls.terraform.semantic.splats import Splat, splats
 
@@ -116,10 +116,7 @@ def _only(context: NodeContext, condition: Expression, result: Expression) -> Co
 def _only_or_empty(context: NodeContext, list_: Expression) -> Conversion | None:
     """Returns `try(x[0].a, "")` for `join("", x[*].a)`, if `x` has one instance at most."""
     splat = _indexable_splat(context, list_)
-    if splat is None:
-        return None
-    block = whole_block(context, splat.site.source)
-    if block is None or not is_switch(context.module, block):
+    if splat is None or not names_switch(context, splat.site.source):
         return None
     element = context.value(list_).each
     # The elements must be strings, because `join("", x[*].port)` also converts a number to a string.
