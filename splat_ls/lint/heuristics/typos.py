@@ -78,7 +78,9 @@ def _is_sure_typo(written: str, known: str) -> bool:
     if len(written) == len(known) and len(edit.text) == 1 and edit.text.isalnum():
         # A replaced letter in a word of up to four letters is no typo, because the result is often another word.
         # A word ends at anything but a small letter, as the `ecs` of `ecs_name`, `ecsName` and `prod/ecs` does.
-        before = takewhile(str.islower, reversed(written[: edit.span.start]))
+        # A capital starts a new word, as the `B` of `subnetB` does.
+        prefix = written[: edit.span.start] if written[edit.span.start].islower() else ""
+        before = takewhile(str.islower, reversed(prefix))
         after = takewhile(str.islower, written[edit.span.end :])
         if len([*before, edit.text, *after]) <= 4:
             return False

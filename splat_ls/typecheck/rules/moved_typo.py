@@ -10,6 +10,7 @@ from splat_ls.lint.heuristics.typos import surely_meant
 from splat_ls.lint.messages.redaction import may_quote_key
 from splat_ls.lint.rule import NameRule, NameViolation
 from splat_ls.lint.settings import Severity
+from splat_ls.terraform.index.sources import CALL
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.references import blocks_of_type, number_of, split_address
@@ -92,7 +93,11 @@ def _check_key(target: PlacedAttribute, address: str, key: Expression, module: M
             return
         keys.update(names)
     meant = surely_meant(written, keys)
-    if meant and not _may_be_history(target, module, meant=(address, meant)):
+    if meant is None or _may_be_history(target, module, meant=(address, meant)):
+        return
+    # Keys that depend on a variable are unknown in a called module, because a caller may pass others.
+    # For example, the default may only have "mysql", while the caller also passes "mssql".
+    if instances_of(module, block).names is not None or not module.sources.is_in_neighbor(CALL):
         span = target.span(key)
         message = f"`{address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
         # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.

@@ -28,6 +28,7 @@ def test_a_typo(written, known):
         ("test", "west"),
         ("sqs_queue", "sns_queue"),
         ("ecsCluster", "eksCluster"),
+        ("subnetB", "subnetA"),
         ("prod/ecs", "prod/eks"),
         ("us-east-1a", "us-east-1b"),
         ("server1", "server2"),

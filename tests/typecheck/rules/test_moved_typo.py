@@ -167,3 +167,19 @@ def test_a_comment_or_a_baseline_accepts_one_target(splat_ls):
     splat_ls.write({"more.tf": moved(KEY)})
     (finding,) = findings(splat_ls, "--baseline accepted.json")
     assert finding["message"] == NO_KEY
+
+
+@pytest.mark.parametrize(("keys", "status"), [("var.engines", 0), ('["mysql"]', 1)])
+def test_a_caller_may_pass_other_keys(splat_ls, keys, status):
+    child = f"""
+variable "engines" {{ default = ["mysql"] }}
+resource "terraform_data" "db" {{ for_each = toset({keys}) }}
+moved {{
+  from = terraform_data.mssql
+  to   = terraform_data.db["mssql"]
+}}
+"""
+    splat_ls.write({"db/main.tf": child})
+    assert splat_ls("check db").status == 1
+    splat_ls.write({"main.tf": 'module "db" {\n  source  = "./db"\n  engines = ["mysql", "mssql"]\n}\n'})
+    assert splat_ls("check db").status == status

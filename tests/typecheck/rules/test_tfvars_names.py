@@ -104,3 +104,19 @@ def test_a_pipe_is_reported_at_the_variable(splat_ls):
     done = subprocess.run(command, input=TYPO, capture_output=True, text=True, check=False)
     assert done.stdout.startswith("main.tf:2:1: ")
     assert "With the piped file, the module has no such variable" in done.stdout
+
+
+@pytest.mark.parametrize("arguments", [".", "a"])
+def test_a_name_that_another_module_declares_is_no_typo(splat_ls, arguments):
+    splat_ls.write({"a/main.tf": 'variable "mysql_version" {}\n', "common.tfvars": "mssql_version = 1\n"})
+    splat_ls.write({".splat-ls.toml": 'var-files = ["../common.tfvars"]'})
+    assert underlined(splat_ls, arguments) == [("mssql_version", MESSAGE)]
+    splat_ls.write({"b/main.tf": 'variable "mssql_version" {}\n'})
+    assert underlined(splat_ls, arguments) == []
+
+
+def test_a_file_that_sops_has_encrypted_gets_the_correction_but_no_edit(splat_ls):
+    encrypted = '{"audti": "ENC[AES256_GCM,data:Aw==,type:bool]", "sops": {"version": "3.9.0"}}'
+    splat_ls.write({"main.tf": MODULE + 'variable "ops" {}\n', "secrets.auto.tfvars.json": encrypted})
+    (finding,) = findings(splat_ls)
+    assert (finding["message"], finding["fix"]) == (f"{MESSAGE}: use `audit`", None)
