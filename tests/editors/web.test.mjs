@@ -162,6 +162,18 @@ test("an example, a fix and Undo get no verdict until the check has finished", a
   assert.deepEqual(await headingsAfter(own, undo, "1 finding"), ["Checking…", "1 finding"]);
 });
 
+test("a half-typed name gets its finding later while the completion menu is open", async (context) => {
+  const own = await openOwnPage(context, linkTo('hosts = [{ name = "web" }]\nnames = local.hosts[*]'));
+  await own.locator("#all", { hasText: "No findings" }).waitFor();
+  await editorOf(own).press("ControlOrMeta+End");
+  await own.keyboard.type(".n");
+  await own.locator(".cm-tooltip-autocomplete").waitFor();
+  const start = Date.now();
+  await own.keyboard.type("a");
+  await own.locator("#all h2", { hasText: "1 finding" }).waitFor();
+  assert.ok(Date.now() - start > 4000);
+});
+
 test("typing gets no verdict until the check has finished, even if a name looks unfinished", async (context) => {
   const own = await openOwnPage(context, linkTo('hosts = [{ name = "web" }]\nnames = local.hosts[*].name'));
   await own.locator("#all", { hasText: "No findings" }).waitFor();
@@ -378,6 +390,19 @@ test("the Back button brings back the code that an example has replaced, also af
   await own.goBack();
   await waitForText(own, HOSTS);
   await own.goForward();
+  await waitForText(own, TYPO_EXAMPLE);
+});
+
+test("after Back and Forward, the edits of an entry can still be undone", async (context) => {
+  const own = await openOwnPage(context, linkTo(HOSTS), NO_SERVER);
+  await pickExample(own, "Find a typo");
+  await editorOf(own).press("ControlOrMeta+A");
+  await own.keyboard.type("z");
+  await own.goBack();
+  await waitForText(own, HOSTS);
+  await own.goForward();
+  await waitForText(own, "z");
+  await buttonOf(own, "Undo").click();
   await waitForText(own, TYPO_EXAMPLE);
 });
 

@@ -1,7 +1,7 @@
 /** The editor, and its connection to the server. */
 
 import { closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { defaultKeymap, history, historyField, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { lintKeymap } from "@codemirror/lint";
 import { LSPClient, LSPPlugin, serverCompletion } from "@codemirror/lsp-client";
@@ -64,10 +64,22 @@ export function createEditor(parent: HTMLElement, doc: string, worker: Worker, m
   });
 }
 
-/** Forgets all edits that could be undone or redone. CodeMirror has no command for that, so this replaces the extension. */
-export function clearUndoHistory(view: EditorView): void {
+/** The undo history of each text that the user has left with Back or Forward. */
+const leftHistories = new Map<string, unknown>();
+
+/**
+ * Calls `showOtherText`, and gives the new text its own undo history.
+ *
+ * Otherwise, "Undo" would overwrite that text with the one that the user has left.
+ * CodeMirror has no command to replace a history, so this replaces the extension.
+ */
+export function withOwnUndoHistory(view: EditorView, showOtherText: () => void): void {
+  leftHistories.set(view.state.doc.toString(), view.state.field(historyField));
   view.dispatch({ effects: undoHistory.reconfigure([]) });
-  view.dispatch({ effects: undoHistory.reconfigure(history()) });
+  showOtherText();
+  const earlier = leftHistories.get(view.state.doc.toString());
+  const restored = earlier === undefined ? [] : historyField.init(() => earlier);
+  view.dispatch({ effects: undoHistory.reconfigure([history(), restored]) });
 }
 
 /** Makes the edits of a code action, and keeps the cursor on `expression`. The edits can be undone at once. */

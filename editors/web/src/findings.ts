@@ -8,6 +8,7 @@
  * Reopening gives the file a new version, and the diagnostics of that version are complete.
  */
 
+import { completionStatus } from "@codemirror/autocomplete";
 import { type Diagnostic, setDiagnostics } from "@codemirror/lint";
 import { type LSPClient, LSPPlugin } from "@codemirror/lsp-client";
 import { type EditorState, type Extension, StateEffect, StateField, Transaction } from "@codemirror/state";
@@ -17,6 +18,8 @@ import type { PublishDiagnosticsParams } from "vscode-languageserver-protocol";
 const SEVERITIES = ["error", "warning", "info", "hint"] as const;
 /** The pause that ends typing. The server's own pause is just as long. */
 const PAUSE_MILLISECONDS = 1500;
+/** The further wait for a half-typed name. The server waits just as long. */
+const MENU_MILLISECONDS = 3000;
 /** The user events that leave no half-typed code. */
 const WHOLE_EDITS = ["undo", "redo", "input.fix", "input.paste"];
 
@@ -41,6 +44,14 @@ export function isChecked(state: EditorState): boolean {
 /** Sends each edit to the server, and asks for all findings once typing has ended. */
 export function checkEdits(client: LSPClient): Extension {
   let timer: ReturnType<typeof setTimeout> | undefined;
+  function afterPause(view: EditorView): void {
+    // Wait longer while the completion menu is open, because the user may only have paused to read that menu.
+    if (completionStatus(view.state) === "active") {
+      timer = setTimeout(() => endTyping(view), MENU_MILLISECONDS);
+    } else {
+      endTyping(view);
+    }
+  }
   const listener = EditorView.updateListener.of(({ view, docChanged, transactions }) => {
     if (!docChanged) {
       return;
@@ -48,7 +59,7 @@ export function checkEdits(client: LSPClient): Extension {
     client.sync();
     clearTimeout(timer);
     if (transactions.some(isTyped)) {
-      timer = setTimeout(() => endTyping(view), PAUSE_MILLISECONDS);
+      timer = setTimeout(() => afterPause(view), PAUSE_MILLISECONDS);
     } else {
       endTyping(view);
     }

@@ -2,7 +2,7 @@
 
 import { isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
 import { EditorView, type ViewUpdate } from "@codemirror/view";
-import { clearUndoHistory, createEditor } from "./editor";
+import { createEditor, withOwnUndoHistory } from "./editor";
 import { panel } from "./panel";
 import { SavedText } from "./savedText";
 
@@ -28,11 +28,7 @@ const redoButton = find("#redo") as HTMLButtonElement;
 const saved = await SavedText.open({
   defaultText: EXAMPLES[0].text,
   onNotice: (message) => (notice.textContent = message),
-  onNavigation(text) {
-    show(text);
-    // The earlier edits belong to the entry that the user has left, so "Undo" would overwrite this entry's text.
-    clearUndoHistory(view);
-  },
+  onNavigation: (text) => withOwnUndoHistory(view, () => show(text)),
 });
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
