@@ -14,7 +14,7 @@ BROKEN = [("other.tf", "locals { a = [1 2] }\n"), ("example.tfvars", "a = <yours
 
 @pytest.fixture(autouse=True)
 def _module(splat_ls):
-    splat_ls.write({"main.tf": BLOCK + MISTAKE})
+    splat_ls.write({"main.tf": BLOCK + MISTAKE, "variables.tf": 'variable "a" {}\n'})
 
 
 @pytest.mark.parametrize(("name", "text"), BROKEN)
