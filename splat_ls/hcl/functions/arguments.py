@@ -122,6 +122,11 @@ def formats_number(template: Value, position: int) -> bool:
     return any(at == position and _VERB_TYPES.get(verb) == NUMBER for at, verb in _verbs(template))
 
 
+def without_verbs(template: str) -> str:
+    """Returns the fixed text of a format string, such as `web-` for `web-%02d`."""
+    return _VERB.sub("", template)
+
+
 def _verbs(template: Value) -> Iterator[tuple[int, str]]:
     """Yields `(argument position, verb letter)` for each verb of a known format string."""
     if not isinstance(template.data, str):
