@@ -61,6 +61,28 @@ locals {
 #> manual: Use `join(var.name, /* separator */ (var.names))` for the whole call
 }
 
+### `join` lacks its separator
+resource "terraform_data" "joined" { count = 2 }
+resource "terraform_data" "joining" {
+  count = 2
+  input = join(terraform_data.joined[*].id)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a string, not a list
+#> manual: Use `join(",", terraform_data.joined[*].id)` for the whole call
+  triggers_replace = join(terraform_data.joined[count.index].id)
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a separator and a list
+}
+
+### `join` lacks its separator, and its argument lacks an index
+resource "terraform_data" "joined" { count = 2 }
+resource "terraform_data" "joining" {
+  count = 2
+  input = join(terraform_data.joined.id)
+#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a separator and a list
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.joined` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.joined[count.index].id`
+#> guess: Use `terraform_data.joined[0].id` (only the first)
+}
+
 ### Swapping the arguments of `join` wouldn't help
 locals {
   a = join(var.names, var.names)
