@@ -28,7 +28,3 @@ import {
   to = terraform_data.single
   id = each.value
 }
-
-resource "terraform_data" "this" {
-  lifecycle { replace_triggered_by = [terraform_data.three[count.index]] }
-}
