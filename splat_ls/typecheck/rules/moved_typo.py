@@ -1,23 +1,46 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
+from typing import Final, TypeAlias
 
+from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute, attributes_in
-from splat_ls.hcl.syntax.nodes import Expression, IndexStep, literal_text, step_name
+from splat_ls.hcl.syntax.nodes import (
+    AttributeStep,
+    Expression,
+    IndexStep,
+    LegacyIndexStep,
+    Number,
+    Step,
+    Template,
+    Traversal,
+    literal_text,
+    step_name,
+)
 from splat_ls.hcl.value.display import string_code
 from splat_ls.lint.fixes.rename import NameMenu, rename
+from splat_ls.lint.heuristics.possible_keys import possible_keys
 from splat_ls.lint.heuristics.typos import surely_meant
 from splat_ls.lint.messages.redaction import may_quote_key
 from splat_ls.lint.rule import NameRule, NameViolation
 from splat_ls.lint.settings import Severity
+from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.index.sources import CALL
+from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.references import blocks_of_type, number_of, split_address
 
+_Parts: TypeAlias = tuple[object, ...]
+"""An address in a form that ignores its spelling: the block, the instance's key, and any further steps."""
+
+_NO_KEY: Final = ()
+"""Stands for a missing key in `_Parts`. To the engines, `x` is another instance than `x[0]`."""
+
 
 class MovedTypo(NameRule):
-    """Misspelled target of a `moved` block.
+    """Misspelled or impossible target of a `moved` block.
 
     Terraform and OpenTofu accept a target that doesn't exist. They move the object there, and then plan to destroy it:
 
@@ -30,15 +53,17 @@ class MovedTypo(NameRule):
           to   = aws_subnet.a["wset"]  # "west"
         }
 
-    The rule checks the target's name and key, but doesn't look inside a called module. It only reports obvious typos,
-    because old `moved` blocks often stay after their target is gone. So you still have to read the plan.
+    The rule also reports a target that lacks the key that `for_each` needs, or the index that `count` needs.
 
-    `fix` changes nothing, even with `--unsafe`. Editors offer the correction as a quick fix.
+    It doesn't look inside a called module. It only reports obvious mistakes, because old `moved` blocks often stay
+    after their target is gone. So you still have to read the plan.
+
+    `fix` changes nothing, even with `--unsafe`. Editors offer to correct a typo, unless the key comes from tfvars.
     """
 
     code = "moved-typo"
     severity = Severity.WARNING
-    summary = "Misspelled target of a `moved` block"
+    summary = "Misspelled or impossible target of a `moved` block"
     manual_page = "block/moved"
     examples = """
 resource "aws_subnet" "main" { for_each = toset(["west", "east"]) }
@@ -50,6 +75,14 @@ moved {
   from = aws_subnet.main[1]
   to   = aws_subnet.main["north"]
 }
+moved {
+  from = aws_subnet.spare
+  to   = aws_subnet.main[2]       # moved-typo
+}
+moved {
+  from = aws_subnet.all
+  to   = aws_subnet.main
+}
 """
 
     def blocks_to_check(self, blocks: Sequence[Block], module: Module) -> Iterable[Block]:  # noqa: ARG002
@@ -57,15 +90,20 @@ moved {
 
     def check_names(self, block: Block, module: Module) -> Iterator[NameViolation]:
         for placed in attributes_in(block):
-            is_target = block.type == "moved" and placed.attribute.name == "to"
-            address, steps = split_address(placed.attribute.value if is_target else None)
+            target = placed.attribute.value if block.type == "moved" and placed.attribute.name == "to" else None
+            address, steps = split_address(target)
             # Skip a data source, because a plan never destroys one.
-            if address is None or address.startswith("data."):
+            if target is None or address is None or address.startswith("data."):
                 continue
+            declared = module.declaration(address)
             if address not in module.addresses:
                 yield from _check_name(placed, address, module)
-            elif steps and isinstance(steps[0], IndexStep):
-                yield from _check_key(placed, address, steps[0].key, module)
+            elif declared and (reason := _why_impossible(declared, steps, move=block)):
+                if not _is_moved_on(placed, module):
+                    message = f"`{address}` {reason}. A plan would destroy the moved object"
+                    yield NameViolation(placed.span(target), message, placed.start, origin=address)
+            elif declared and steps and isinstance(steps[0], IndexStep):
+                yield from _check_key(placed, declared, steps[0].key, module)
 
 
 def _check_name(target: PlacedAttribute, address: str, module: Module) -> Iterator[NameViolation]:
@@ -80,51 +118,122 @@ def _check_name(target: PlacedAttribute, address: str, module: Module) -> Iterat
         yield NameViolation(span, message, target.start, menu, origin=meant, is_unfinished=meant.startswith(address))
 
 
-def _check_key(target: PlacedAttribute, address: str, key: Expression, module: Module) -> Iterator[NameViolation]:
-    """Reports `to = aws_subnet.a["wset"]` if no environment has that key, but some environment has `"west"`."""
-    block = module.declaration(address)
+def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> str | None:
+    """Returns why no instance of `block` can be the target of `move`. `steps` follow the block's name in `to`."""
+    has_for_each = block.repetition is Repetition.FOR_EACH
+    has_count = block.repetition is Repetition.COUNT
+    match steps:
+        case () if not _ends_in_key(move.expression("from")):
+            return None  # Without a key on either side, the whole block moves, and each instance keeps its key.
+        case () | (AttributeStep(), *_) if has_for_each:
+            return "uses `for_each`, so it needs a key"
+        case () | (AttributeStep(), *_) if has_count:
+            return "uses `count`, so it needs an index"
+        case (IndexStep(key=Template()), *_) if has_count:
+            return "uses `count`, so it needs an index, not a key"
+        case (IndexStep(key=Number()) | LegacyIndexStep(), *rest) if has_for_each:
+            # A move from `x` to `x[0]` is no mistake, because it dates from when `x` got `count`.
+            # A caller that knows the keys may move the object on.
+            is_old = _parts(move.expression("from")) == (block.address, _NO_KEY, *map(_part, rest))
+            return None if is_old else "uses `for_each`, so it needs a key, not an index"
+    return None
+
+
+def _ends_in_key(node: Expression | None) -> bool:
+    return isinstance(node, Traversal) and not isinstance(node.steps[-1], AttributeStep)
+
+
+def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, module: Module) -> Iterator[NameViolation]:
+    """Reports `to = aws_subnet.a["wset"]` if the block can't have that key, but can have `"west"`."""
     written = literal_text(key)
-    if block is None or written is None:
+    for_each = block.placed("for_each")
+    if written is None or for_each is None:
         return
+    possible = possible_keys(module, block.address).names
+    in_plans = (instances_of(plan, block).names for plan in module.all_plans)
+    key_sets = [possible] if possible else in_plans
     keys: set[str] = set()
-    for plan in module.all_plans:
-        names = instances_of(plan, block).names
+    for names in key_sets:
         if names is None or written in names:
             return
         keys.update(names)
     meant = surely_meant(written, keys)
-    if meant is None or _may_be_history(target, module, meant=(address, meant)):
+    if meant is None or _may_be_history(target, module, meant=(block.address, meant)):
         return
-    # Keys that depend on a variable are unknown in a called module, because a caller may pass others.
-    # For example, the default may only have "mysql", while the caller also passes "mssql".
-    if instances_of(module, block).names is not None or not module.sources.is_in_neighbor(CALL):
-        span = target.span(key)
-        message = f"`{address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
-        # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
-        fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
-        yield NameViolation(span, message, target.start, menu=NameMenu(fix), origin=address)
+    message = f"`{block.address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
+    if not possible:
+        # The keys in a called module's own plans prove nothing, because a caller may pass others.
+        # For example, the default may only have "mysql", while the caller also passes "mssql".
+        if module.sources.is_in_neighbor(CALL):
+            return
+        # Say where the keys come from, because `-var` may add more.
+        reads_tfvars = any(map(module.is_in_tfvars, variables_read(module, for_each)))
+        message = f"With the {'values in tfvars' if reads_tfvars else 'defaults'}, {message}"
+    span = target.span(key)
+    # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
+    fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
+    yield NameViolation(span, message, target.start, menu=NameMenu(fix), origin=block.address)
 
 
-def _may_be_history(target: PlacedAttribute, module: Module, meant: tuple[str, ...]) -> bool:
+class _Moves(Record):
+    """The addresses in a module's `moved` and `removed` blocks."""
+
+    sources: frozenset[_Parts]
+    source_prefixes: frozenset[_Parts]
+    targets: frozenset[_Parts]
+
+
+def _is_moved_on(target: PlacedAttribute, module: Module) -> bool:
+    """Returns whether another block may move or remove the object at `target`."""
+    moves = _moves(module)
+    written = _parts(target.attribute.value)
+    # The other block can name a part of the target, or a module around the target.
+    # For example, `from = module.net` also moves `module.net.aws_vpc.this`.
+    return moves is None or written in moves.source_prefixes or not moves.sources.isdisjoint(_prefixes(written))
+
+
+def _may_be_history(target: PlacedAttribute, module: Module, meant: _Parts) -> bool:
     """Returns whether the rest of the module suggests that `target` was right when it was written.
 
     `meant` is the corrected start of the target's `_parts`: an address, and perhaps a key.
     """
-    trees = module.sources.index.trees.values()
-    blocks = [section.block for tree in trees for section in tree.sections if section.block]
-    sources = [_parts(block.expression("from")) for block in blocks if block.type in ("moved", "removed")]
-    targets = [_parts(block.expression("to")) for block in blocks if block.type == "moved"]
-    if (None,) in sources + targets or module.sources.index.may_declare_more:
-        return True  # Broken code may hide any address or declaration.
+    moves = _moves(module)
     written = _parts(target.attribute.value)
-    if any(source[: len(meant)] == written[: len(meant)] for source in sources):
+    if moves is None or written[: len(meant)] in moves.source_prefixes:
         return True  # The target once existed, because a block moves it on or removes it.
     # The engines refuse two moves to one target, and a move to the block's own `from`.
     # For example, a deleted `stats` is no typo for `status` if another block moves an object to `status`.
-    return meant + written[len(meant) :] in (*targets, _parts(target.blocks[0].expression("from")))
+    corrected = meant + written[len(meant) :]
+    return corrected in moves.targets or corrected == _parts(target.blocks[0].expression("from"))
 
 
-def _parts(node: Expression | None) -> tuple[str | int | None, ...]:
-    """Returns an address in a form that ignores its spelling: `("aws_subnet.a", "west")` for `aws_subnet.a["west"]`."""
+def _moves(module: Module) -> _Moves | None:
+    """Returns the module's moves. None if broken code may hide an address or a declaration."""
+    # Cache the result, or each of 500 `moved` blocks would read all the others after every edit.
+    return module.cached(_Moves, partial(_read_moves, module))
+
+
+def _read_moves(module: Module) -> _Moves | None:
+    index = module.sources.index
+    blocks = [section.block for tree in index.trees.values() for section in tree.sections if section.block]
+    sources = frozenset(_parts(block.expression("from")) for block in blocks if block.type in ("moved", "removed"))
+    targets = frozenset(_parts(block.expression("to")) for block in blocks if block.type == "moved")
+    if _parts(None) in sources | targets or index.may_declare_more:
+        return None
+    return _Moves(sources, frozenset(prefix for source in sources for prefix in _prefixes(source)), targets)
+
+
+def _parts(node: Expression | None) -> _Parts:
+    """Returns `("aws_subnet.a", "west")` for `aws_subnet.a["west"]`, and `("aws_vpc.a", _NO_KEY)` for `aws_vpc.a`."""
     address, steps = split_address(node)
-    return address, *(step_name(step) or number_of(step) for step in steps)
+    if not steps or isinstance(steps[0], AttributeStep):
+        return address, _NO_KEY, *map(_part, steps)
+    return address, *map(_part, steps)
+
+
+def _part(step: Step) -> str | int | None:
+    return step_name(step) or number_of(step)
+
+
+def _prefixes(parts: _Parts) -> list[_Parts]:
+    return [parts[:length] for length in range(1, len(parts) + 1)]

@@ -23,6 +23,7 @@ DEFAULT = 'default = ["west", "east"]'
 NAME = "terraform_data.gatewya"
 KEY = 'terraform_data.subnet["wset"]'
 NO_KEY = '`terraform_data.subnet` has no key `"wset"`, so a plan would destroy the moved object'
+TFVARS = "With the values in tfvars, "
 
 
 def moved(target, source="terraform_data.old"):
@@ -60,7 +61,6 @@ def test_the_correction(target, corrected):
         "terraform_dtaa.gateway",
         "data.aws_ami.ubunut",
         "terraform_data.counted[2]",
-        'terraform_data.counted["wset"]',
         'terraform_data.subnet["west"]',
         'terraform_data.subnet["north"]',
         'terraform_data.subnet["test"]',
@@ -123,19 +123,20 @@ def test_a_block_is_not_moved_to_itself():
 
 
 @pytest.mark.parametrize(
-    ("variable", "for_each", "tfvars", "is_named"),
+    ("variable", "for_each", "tfvars", "assumption", "is_named"),
     [
-        (DEFAULT, "toset(var.zones)", {}, True),
-        (DEFAULT, "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, True),
-        ("", "{ west = var.zones }", {"terraform.tfvars": "1"}, True),
-        ("", "toset(var.zones)", {"terraform.tfvars": '["west"]'}, False),
-        ('default = ["east"]', "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, False),
+        (DEFAULT, "toset(var.zones)", {}, "With the defaults, ", True),
+        (DEFAULT, "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, TFVARS, True),
+        ("", "{ west = var.zones }", {"terraform.tfvars": "1"}, "", True),
+        ("", "var.zones ? { west = 1 } : {}", {"terraform.tfvars": "false"}, "", True),
+        ("", "toset(var.zones)", {"terraform.tfvars": '["west"]'}, TFVARS, False),
+        ('default = ["east"]', "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, TFVARS, False),
     ],
 )
-def test_a_key_is_only_named_if_the_code_has_it(splat_ls, variable, for_each, tfvars, is_named):
+def test_a_key_is_only_named_if_the_code_has_it(splat_ls, variable, for_each, tfvars, assumption, is_named):
     files = {name: f"zones = {value}\n" for name, value in tfvars.items()}
     splat_ls.write({"main.tf": ZONES % (variable, for_each) + moved(KEY), **files})
-    assert underlined(splat_ls) == [('"wset"', NO_KEY)]
+    assert underlined(splat_ls) == [('"wset"', assumption + NO_KEY)]
     assert ("west" in splat_ls("check --format json").out) is is_named
 
 
@@ -169,7 +170,16 @@ def test_a_comment_or_a_baseline_accepts_one_target(splat_ls):
     assert finding["message"] == NO_KEY
 
 
-@pytest.mark.parametrize(("keys", "status"), [("var.engines", 0), ('["mysql"]', 1)])
+@pytest.mark.parametrize(
+    ("keys", "status"),
+    [
+        ("var.engines", 0),
+        ('concat(["mysql"], var.engines)', 0),
+        ('["mysql"]', 1),
+        ('length(var.engines) > 0 ? ["mysql"] : []', 1),
+        ('[for name in ["mysql", "oracle"] : name if contains(var.engines, name)]', 1),
+    ],
+)
 def test_a_caller_may_pass_other_keys(splat_ls, keys, status):
     child = f"""
 variable "engines" {{ default = ["mysql"] }}
@@ -183,3 +193,82 @@ moved {{
     assert splat_ls("check db").status == 1
     splat_ls.write({"main.tf": 'module "db" {\n  source  = "./db"\n  engines = ["mysql", "mssql"]\n}\n'})
     assert splat_ls("check db").status == status
+
+
+@pytest.mark.parametrize(
+    "for_each",
+    [
+        "var.zones ? sensitive({ west = 1 }) : {}",
+        'toset(var.zones ? [sensitive("west")] : [])',
+        'toset([for zone in [sensitive("west")] : zone if var.zones])',
+        "{ for zone, size in sensitive({ west = 1 }) : zone => size if var.zones }",
+        'var.zones ? { (sensitive("west")) = 1 } : {}',
+    ],
+)
+def test_a_sensitive_key_is_never_the_correction(for_each):
+    assert "moved-typo" not in codes(ZONES % ("type = bool", for_each) + moved(KEY))
+
+
+def test_a_key_that_a_switch_can_turn_on_is_no_typo():
+    assert codes(ZONES % ("default = true", "var.zones ? { west = 1 } : { wset = 1 }") + moved(KEY)) == []
+
+
+NEEDS_KEY = "uses `for_each`, so it needs a key"
+NEEDS_INDEX = "uses `count`, so it needs an index"
+
+
+@pytest.mark.parametrize(
+    ("source", "target", "reason"),
+    [
+        ("terraform_data.old", "terraform_data.subnet[0]", f"`terraform_data.subnet` {NEEDS_KEY}, not an index"),
+        ("terraform_data.old", "terraform_data.subnet.0", f"`terraform_data.subnet` {NEEDS_KEY}, not an index"),
+        ("terraform_data.old[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
+        ("terraform_data.subnet[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
+        ("aws_vpc.main", "module.network.aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
+        ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {NEEDS_KEY}, not an index"),
+        ("terraform_data.old", 'terraform_data.counted["0"]', f"`terraform_data.counted` {NEEDS_INDEX}, not a key"),
+        ('terraform_data.old["a\\n"]', "terraform_data.counted", f"`terraform_data.counted` {NEEDS_INDEX}"),
+    ],
+)
+def test_a_target_that_no_instance_can_have(source, target, reason):
+    (finding,) = (found for found in check(BLOCKS + moved(target, source)) if found.code != "legacy-index")
+    assert finding.message == f"{reason}. A plan would destroy the moved object"
+    assert finding.menu == ()
+
+
+@pytest.mark.parametrize(
+    ("source", "target"),
+    [
+        ("terraform_data.old", "terraform_data.subnet"),
+        ("module.old[0].terraform_data.this", "terraform_data.counted"),
+        ("module.old", "module.network"),
+        ("terraform_data.subnet", "terraform_data.subnet[0]"),
+        ("module.network", "module.network[0]"),
+        ("module.network.aws_vpc.main", "module.network[0].aws_vpc.main"),
+        ("terraform_data.old", "terraform_data.counted[0.0]"),
+        ("terraform_data.old[0]", "terraform_data.gateway"),
+        ("terraform_data.old[", "terraform_data.subnet[0]"),
+        ("terraform_data.old[0]", "terraform_data.subnet[*]"),
+    ],
+)
+def test_a_whole_block_or_an_old_index_is_left_alone(source, target):
+    assert "moved-typo" not in codes(BLOCKS + moved(target, source))
+
+
+@pytest.mark.parametrize(
+    ("target", "later_source", "is_moved_on"),
+    [
+        ("terraform_data.subnet[0]", "terraform_data.subnet[0]", True),
+        ("terraform_data.subnet[0]", "terraform_data.subnet[1]", False),
+        ("terraform_data.subnet[0]", "terraform_data.subnet", False),
+        ("terraform_data.subnet", "terraform_data.subnet", True),
+        ("terraform_data.subnet", "terraform_data.subnet[1]", False),
+        ("module.network.aws_vpc.main", "module.network", True),
+        ("module.network.aws_vpc.main", "module.network.aws_vpc.main[0]", True),
+        ("module.network.aws_vpc.main", "module.network.aws_vpc.other", False),
+        ("module.network.aws_vpc.main", "module.network[0]", False),
+    ],
+)
+def test_a_later_move_can_pick_the_object_up(target, later_source, is_moved_on):
+    text = BLOCKS + moved(target, source="terraform_data.old[0]") + moved('terraform_data.new["a"]', later_source)
+    assert codes(text) == ([] if is_moved_on else ["moved-typo"])
