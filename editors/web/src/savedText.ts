@@ -11,6 +11,7 @@
  */
 
 import { linkTo, textIn } from "./link";
+import { readStored, writeStored } from "./tabStorage";
 
 /** Browsers drop a long address. For example, a reload in Chromium loses an address of over 2 MB. */
 const MAX_LINK_LENGTH = 1_000_000;
@@ -61,7 +62,7 @@ export class SavedText {
   /** Saves an edited text: as a draft at once, and as a link after a pause. */
   update(text: string): void {
     this.#entry = { ...this.#entry, text };
-    writeDraft(this.#entry);
+    writeStored(this.#entry.id, text);
     this.#options.onNotice(damageNotice(this.#entry));
     this.#saveLinkSoon();
   }
@@ -92,7 +93,7 @@ export class SavedText {
   #enter(entry: Entry): void {
     this.#entry = entry;
     this.#options.onNotice(damageNotice(entry));
-    if (readDraft(entry.id) !== undefined) {
+    if (readStored(entry.id) !== undefined) {
       this.#saveLinkSoon(); // The address may be older than the draft.
     }
   }
@@ -112,7 +113,7 @@ async function readEntry(defaultText: string): Promise<Entry> {
     return readEntry(defaultText); // The user has moved to another entry during the decompression.
   }
   const damaged = isWhole ? undefined : { link, text };
-  return { id, text: readDraft(id) ?? text, damaged };
+  return { id, text: readStored(id) ?? text, damaged };
 }
 
 /** Returns the ID of the current entry. Gives the entry an ID first if it has none. */
@@ -131,29 +132,4 @@ function damageNotice({ text, damaged }: Entry): string {
     return "This link is broken, so its text can't be shown.";
   }
   return "This link was cut off. The end of the text is missing.";
-}
-
-// ------------------------------------------------------------------------------------- the drafts
-
-function readDraft(id: string): string | undefined {
-  return tabStorage()?.getItem(id) ?? undefined;
-}
-
-function writeDraft({ id, text }: Entry): void {
-  const storage = tabStorage();
-  try {
-    storage?.setItem(id, text);
-  } catch {
-    // The storage is full. Remove the older draft, because that draft would win over the newer link.
-    storage?.removeItem(id);
-  }
-}
-
-/** Returns undefined if the user has blocked site data. The page then only has the address. */
-function tabStorage(): Storage | undefined {
-  try {
-    return sessionStorage;
-  } catch {
-    return undefined;
-  }
 }
