@@ -20,6 +20,8 @@ const rpc = require("vscode-jsonrpc/node");
 const ADDRESS = "http://localhost/";
 const HOSTS = 'locals {\n  hosts = [{ id = "i-1" }]\n  ids   = local.hosts.*.id\n}';
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
+const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
+const RESTORE = "Restore what you last typed";
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 /** For the tests that don't need Python, which takes seconds to start. */
 const NO_SERVER = { files: { "snapshot.bin": (route) => route.abort() } };
@@ -34,9 +36,13 @@ before(async () => {
 
 after(() => browser.close());
 
-/** Opens the playground. Its files come from the disk instead of a web host, unless `files` has a handler for their name. */
-async function openPage(link, { device = {}, files = {} } = {}) {
-  const opened = await browser.newPage(device);
+/**
+ * Opens the playground. Its files come from the disk instead of a web host, unless `files` has a handler for their name.
+ *
+ * Pages with the same `profile` are tabs of one browser.
+ */
+async function openPage(link, { device = {}, files = {}, profile = browser } = {}) {
+  const opened = await profile.newPage(device);
   opened.setDefaultTimeout(60_000);
   await opened.route(`${ADDRESS}**`, (route) => {
     const { pathname } = new URL(route.request().url());
@@ -72,6 +78,24 @@ async function pickExample(opened, name) {
   await buttonOf(opened, "Examples").click();
   await buttonOf(opened, name).click();
   await opened.waitForFunction((text) => document.querySelector(".cm-content").innerText !== text, oldText);
+}
+
+/** Picks the last typed text from the menu, and waits until the editor shows `text`. */
+async function restore(opened, text) {
+  await buttonOf(opened, "Examples").click();
+  assert.ok(await buttonOf(opened, RESTORE).isVisible(), "The menu doesn't offer the typed text.");
+  await buttonOf(opened, RESTORE).click();
+  await waitForText(opened, text);
+}
+
+/** Types `text` over an example, and goes Back. Then picks another example, which removes `text` from the history. */
+async function typeAndDropFromHistory(opened, text) {
+  const start = await editorOf(opened).locator(".cm-line").allTextContents();
+  await pickExample(opened, "Filter a list");
+  await setText(opened, text);
+  await opened.goBack();
+  await waitForText(opened, start.join("\n"));
+  await pickExample(opened, "Find a typo");
 }
 
 /** Waits until the editor shows exactly `text`. */
@@ -116,6 +140,22 @@ async function holdFindings(opened) {
 async function stopTimers(opened) {
   await editorOf(opened).waitFor();
   await opened.evaluate(() => (globalThis.setTimeout = () => 0));
+}
+
+/** Runs in the page. */
+function blockSiteData() {
+  Object.defineProperty(globalThis, "sessionStorage", {
+    get() {
+      throw new DOMException("Access is denied for this document.", "SecurityError");
+    },
+  });
+}
+
+/** Runs in the page. */
+function fillStorage() {
+  Storage.prototype.setItem = () => {
+    throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
+  };
 }
 
 test("`npm start` only listens on loopback", async (context) => {
@@ -254,7 +294,7 @@ test("new lines are indented", async () => {
 });
 
 test("each example starts at something that's explained", async () => {
-  const options = await page.locator("#examples button").allTextContents();
+  const options = await page.locator("#examples button", { hasNotText: RESTORE }).allTextContents();
   assert.ok(options.length > 5);
   for (const label of options) {
     await setText(page, "");
@@ -454,11 +494,7 @@ test("a reload keeps the text if the storage has no room for its draft", async (
   const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
   await editorOf(own).press("End");
   await own.keyboard.type("2");
-  await own.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
-    };
-  });
+  await own.evaluate(fillStorage);
   await own.keyboard.type("3");
   await buttonOf(own, "Copy link").click();
   await buttonOf(own, "Copied").waitFor();
@@ -509,13 +545,7 @@ test("a text that's too large for a link gets a notice, and survives a reload", 
 
 test("links and the Back button work where site data is blocked", async (context) => {
   const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
-  await own.addInitScript(() => {
-    Object.defineProperty(globalThis, "sessionStorage", {
-      get() {
-        throw new DOMException("Access is denied for this document.", "SecurityError");
-      },
-    });
-  });
+  await own.addInitScript(blockSiteData);
   await own.reload();
   await waitForText(own, "a = 1");
   await setText(own, HOSTS);
@@ -533,6 +563,171 @@ test("keys on the menu of examples change nothing until one is chosen", async (c
   }
   await own.keyboard.press("Enter");
   await own.locator(".cm-line", { hasText: "aws_subnet.private[*].id" }).waitFor();
+});
+
+test("the menu offers typed text that Back and another example have removed from the history", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await waitForText(own, FIRST_EXAMPLE);
+  await typeAndDropFromHistory(own, HOSTS);
+  await restore(own, HOSTS);
+});
+
+test("the menu keeps the typed text through examples, Undo, Redo, links, Back, Forward and a reload", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await waitForText(own, "a = 1");
+  await typeAndDropFromHistory(own, HOSTS);
+  await buttonOf(own, "Undo").click();
+  await waitForText(own, "a = 1");
+  await buttonOf(own, "Redo").click();
+  await pickExample(own, "Get one id");
+  await pickExample(own, "Find a typo");
+  await own.goto(ADDRESS + linkTo("b = 1"));
+  await waitForText(own, "b = 1");
+  await own.goBack();
+  await waitForText(own, TYPO_EXAMPLE);
+  await own.goForward();
+  await waitForText(own, "b = 1");
+  await own.reload();
+  await waitForText(own, "b = 1");
+  await restore(own, HOSTS);
+});
+
+test("the menu offers an example once it's been edited", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  await editorOf(own).press("ControlOrMeta+End");
+  await own.keyboard.type(" # mine");
+  await pickExample(own, "Get one id");
+  await restore(own, `${TYPO_EXAMPLE} # mine`);
+});
+
+test("the menu offers typed text with its fixes, but no example that's only been fixed", async (context) => {
+  const own = await openOwnPage(context, "");
+  await setText(own, HOSTS);
+  await own.reload();
+  await buttonOf(own, "local.hosts[*].id").click();
+  await pickExample(own, "Get all ids with for_each");
+  await buttonOf(own, "values(aws_subnet.private)[*].id").click();
+  await buttonOf(own, "Undo").click();
+  await buttonOf(own, "Redo").click();
+  await restore(own, HOSTS.replace(".*", "[*]"));
+});
+
+test("the menu keeps the typed text when the editor is emptied", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await editorOf(own).press("ControlOrMeta+A");
+  await own.keyboard.press("Delete");
+  await own.keyboard.press("Enter");
+  await restore(own, HOSTS);
+});
+
+test("the menu offers typed text that Undo has brought back", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await setText(own, "z");
+  while ((await editorOf(own).innerText()) !== HOSTS) {
+    await buttonOf(own, "Undo").click();
+  }
+  await pickExample(own, "Find a typo");
+  await restore(own, HOSTS);
+});
+
+test("the menu keeps the typed text when Undo goes back to an example", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await pickExample(own, "Find a typo");
+  await editorOf(own).press("ControlOrMeta+End");
+  await own.keyboard.insertText(" # mine");
+  await buttonOf(own, "Undo").click();
+  await waitForText(own, TYPO_EXAMPLE);
+  await restore(own, `${TYPO_EXAMPLE} # mine`);
+});
+
+test("restored text can be edited, and Undo and Back lead to the text that it replaced", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, "a = 1");
+  await own.goto(ADDRESS + linkTo("b = 1"));
+  await waitForText(own, "b = 1");
+  await restore(own, "a = 1");
+  await buttonOf(own, "Undo").click();
+  await waitForText(own, "b = 1");
+  await restore(own, "a = 1");
+  await editorOf(own).press("End");
+  await own.keyboard.type("2");
+  await own.goBack();
+  await waitForText(own, "b = 1");
+  await restore(own, "a = 12");
+});
+
+test("restoring keeps the texts that Forward leads to, also after a reload", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await pickExample(own, "Find a typo");
+  await setText(own, "b = 1");
+  await pickExample(own, "Find a typo");
+  await setText(own, "c = 1");
+  await pickExample(own, "Find a typo");
+  async function goBackThrough(texts) {
+    for (const text of texts) {
+      await own.goBack();
+      await waitForText(own, text);
+    }
+  }
+  await goBackThrough(["c = 1", "b = 1", "a = 1"]);
+  await own.reload();
+  await waitForText(own, "a = 1");
+  await restore(own, "c = 1");
+  await goBackThrough([TYPO_EXAMPLE, "c = 1", "b = 1", "a = 1"]);
+});
+
+test("restoring the text that's shown leaves the history alone", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  await own.goBack();
+  await waitForText(own, HOSTS);
+  await restore(own, HOSTS);
+  await own.goForward();
+  await waitForText(own, TYPO_EXAMPLE);
+});
+
+for (const [problem, breakBrowser] of Object.entries({
+  "site data is blocked": blockSiteData,
+  "the storage is full": fillStorage,
+  "the browser has no Navigation API": () => delete globalThis.navigation,
+})) {
+  test(`the menu offers the last typed text if ${problem}`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await setText(own, "older = 1");
+    await own.evaluate(breakBrowser);
+    await typeAndDropFromHistory(own, HOSTS);
+    await restore(own, HOSTS);
+  });
+}
+
+test("each tab offers its own typed text, and none before typing", async (context) => {
+  const profile = await browser.newContext();
+  context.after(() => profile.close());
+  const first = await openPage("", { ...NO_SERVER, profile });
+  await setText(first, "a = 1");
+  const second = await openPage(linkTo("b = 1"), { ...NO_SERVER, profile });
+  await pickExample(second, "Find a typo");
+  await buttonOf(second, "Examples").click();
+  assert.ok(await buttonOf(second, RESTORE).isHidden());
+  await second.keyboard.press("Escape");
+  await setText(second, "c = 1");
+  await pickExample(first, "Find a typo");
+  await restore(first, "a = 1");
+});
+
+test("on a phone, the typed text is offered without scrolling", async (context) => {
+  const phone = await openOwnPage(context, "", { ...NO_SERVER, device: PHONE });
+  await waitForText(phone, FIRST_EXAMPLE);
+  await typeAndDropFromHistory(phone, HOSTS);
+  await buttonOf(phone, "Examples").tap();
+  const { x, y, width, height } = await buttonOf(phone, RESTORE).boundingBox({ timeout: 5000 });
+  await phone.touchscreen.tap(x + width / 2, y + height / 2);
+  await waitForText(phone, HOSTS);
 });
 
 test("on a touch screen, a fix and an example can be undone and redone", async (context) => {

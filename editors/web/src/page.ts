@@ -5,6 +5,7 @@ import { EditorView, type ViewUpdate } from "@codemirror/view";
 import { createEditor, withOwnUndoHistory } from "./editor";
 import { panel } from "./panel";
 import { SavedText } from "./savedText";
+import { TypedText } from "./typedText";
 
 interface Example {
   name: string;
@@ -21,6 +22,7 @@ const copy = find("#copy");
 const notCopied = find("#not-copied");
 const linkField = find("#not-copied input") as HTMLInputElement;
 const menu = find("#examples");
+const restoreButton = find("#restore");
 const undoButton = find("#undo") as HTMLButtonElement;
 const redoButton = find("#redo") as HTMLButtonElement;
 
@@ -30,10 +32,12 @@ const saved = await SavedText.open({
   onNotice: (message) => (notice.textContent = message),
   onNavigation: (text) => withOwnUndoHistory(view, () => show(text)),
 });
+const typed = new TypedText();
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
   panel(find("aside"), find("#here"), find("#all")),
   EditorView.updateListener.of(afterUpdate),
+  typed.extension(),
 ]);
 
 function show(text: string): void {
@@ -41,6 +45,7 @@ function show(text: string): void {
     changes: { from: 0, to: view.state.doc.length, insert: text },
     selection: { anchor: 0 },
     scrollIntoView: true,
+    effects: typed.shownByPage(text),
     annotations: isolateHistory.of("full"),
   });
 }
@@ -122,11 +127,30 @@ async function writeToClipboard(pendingLink: Promise<string | undefined>): Promi
 for (const { name, text } of EXAMPLES) {
   const button = document.createElement("button");
   button.textContent = name;
-  button.addEventListener("click", async () => {
+  button.addEventListener("click", () => {
     menu.hidePopover();
-    view.contentDOM.blur(); // The cursor only goes to the example's finding if the editor has no focus.
-    await saved.addEntry();
-    show(text);
+    void showInNewEntry(text);
   });
   menu.append(button);
+}
+
+menu.addEventListener("beforetoggle", () => (restoreButton.hidden = typed.text === undefined));
+
+restoreButton.addEventListener("click", async () => {
+  menu.hidePopover();
+  const text = typed.text!;
+  // Add the entry at the end of the history, because a new entry drops the texts that Forward leads to.
+  if (text !== saved.text) {
+    await saved.goToLastEntry();
+  }
+  // The last entry may have the text already.
+  if (text !== saved.text) {
+    await showInNewEntry(text);
+  }
+});
+
+async function showInNewEntry(text: string): Promise<void> {
+  view.contentDOM.blur(); // The cursor only goes to the text's finding if the editor has no focus.
+  await saved.addEntry();
+  show(text);
 }
