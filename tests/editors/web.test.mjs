@@ -565,6 +565,44 @@ test("keys on the menu of examples change nothing until one is chosen", async (c
   await own.locator(".cm-line", { hasText: "aws_subnet.private[*].id" }).waitFor();
 });
 
+for (const [route, keys] of Object.entries({
+  "Shift+Tab leaves its first entry": ["Tab", "Shift+Tab"],
+  "Shift+Tab leaves its button": ["Shift+Tab"],
+})) {
+  test(`the menu closes when ${route}`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await waitForText(own, FIRST_EXAMPLE);
+    await buttonOf(own, "Examples").press("Enter");
+    for (const key of keys) {
+      assert.ok(await buttonOf(own, "Find a typo").isVisible());
+      await own.keyboard.press(key);
+    }
+    await buttonOf(own, "Find a typo").waitFor({ state: "hidden", timeout: 5000 });
+  });
+}
+
+test("the menu closes when Tab leaves its last entry, and the focus moves on", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await buttonOf(own, "Examples").press("Enter");
+  for (const label of await own.locator("#examples button:visible").allTextContents()) {
+    await own.keyboard.press("Tab");
+    assert.equal(await own.locator(":focus").innerText(), label);
+  }
+  await own.keyboard.press("Tab");
+  await buttonOf(own, "Find a typo").waitFor({ state: "hidden", timeout: 5000 });
+  assert.equal(await own.locator(":focus").innerText(), "Undo");
+});
+
+test("the menu closes with a click on its button while an entry has the focus", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await waitForText(own, FIRST_EXAMPLE);
+  await buttonOf(own, "Examples").click();
+  await own.keyboard.press("Tab");
+  await buttonOf(own, "Examples").click();
+  assert.ok(await buttonOf(own, "Find a typo").isHidden());
+});
+
 test("the menu offers typed text that Back and another example have removed from the history", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
   await waitForText(own, FIRST_EXAMPLE);

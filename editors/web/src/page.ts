@@ -154,3 +154,18 @@ async function showInNewEntry(text: string): Promise<void> {
   await saved.addEntry();
   show(text);
 }
+
+// Close the menu when Tab leaves it, because the menu would cover the element that gets the focus.
+// Listen for the key instead of `focusout`, because a click also moves the focus.
+// For example, a click on "Examples" would close the menu, and then open the menu again.
+document.addEventListener("keydown", ({ key }) => {
+  if (key === "Tab" && menu.matches(":popover-open")) {
+    requestAnimationFrame(closeMenuUnlessFocused); // The focus only moves after `keydown`.
+  }
+});
+
+function closeMenuUnlessFocused(): void {
+  if (!menu.contains(document.activeElement)) {
+    menu.hidePopover();
+  }
+}
