@@ -125,10 +125,8 @@ def test_a_misspelled_variable_follows_a_file_without_variables(tmp_path, code):
     assert editor.codes("terraform.tfvars") == ["ignored-attribute"]
 
 
-def test_a_name_is_no_typo_once_another_module_declares_it(tmp_path):
+def test_a_typo_does_not_depend_on_other_modules(tmp_path):
     write(tmp_path, {"a/main.tf": 'variable "mysql_version" {}\n', "a/terraform.tfvars": "mssql_version = 1\n"})
+    write(tmp_path, {"b/main.tf": 'variable "mssql_version" {}\n'})
     values = Editor(tmp_path).open("a/terraform.tfvars", "mssql_version = 1\n", "terraform-vars")
     assert values.codes == ["ignored-attribute"]
-    write(tmp_path, {"b/main.tf": 'variable "mssql_version" {}\n'})
-    values.save()
-    assert values.codes == []
