@@ -74,3 +74,11 @@ def test_each_of_several_files_keeps_the_entry_of_another_module(splat_ls):
         splat_ls(f"{UPDATE} db --var-file vars/{name}.tfvars")
     splat_ls(f"{UPDATE} app --var-file vars/a.tfvars --var-file vars/b.tfvars")
     assert [entry["path"] for entry in entries(splat_ls)] == ["vars/a.tfvars", "vars/b.tfvars"]
+
+
+def test_without_a_repository_the_modules_beside_the_baseline_count(splat_ls, monkeypatch):
+    splat_ls.write({"app/main.tf": ANY_TYPE, "db/main.tf": MODULE, SHARED: TYPO})
+    splat_ls(f"{UPDATE} --var-file {SHARED} app db")
+    monkeypatch.chdir("app")
+    assert splat_ls(f"check --baseline ../old.json --update-baseline --var-file ../{SHARED}").status == 0
+    assert [entry["path"] for entry in entries(splat_ls)] == [SHARED]

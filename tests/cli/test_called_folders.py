@@ -3,12 +3,14 @@
 import json
 import os
 import subprocess
+import sys
 from cProfile import Profile
 from pathlib import Path
 
 import pytest
 
 from splat_ls.workspace.call_graph import CallerIndex
+from tests.support.baselines import UPDATE
 
 CALL = 'module "net" { source = "./modules/net" }\n'
 CHILD = 'resource "terraform_data" "vpc" {}\noutput "id" { value = aws_subnet.old.id }\n'
@@ -51,6 +53,74 @@ def test_without_a_repository_a_named_folder_is_searched(splat_ls, monkeypatch):
     assert messages(splat_ls, "..") == UNDECLARED
     splat_ls.write({"elsewhere/main.tf": CALL.replace("./", "../")})
     assert messages(splat_ls, ". ../modules/net") == UNDECLARED
+
+
+def test_without_a_repository_all_commands_search_the_current_folder(splat_ls):
+    assert UNDECLARED[0] in splat_ls("fix modules/net").out
+    assert UNDECLARED[0] in splat_ls("explain aws_subnet.old[*].id --in modules/net").out
+
+
+@pytest.mark.parametrize("option", ["--exclude", "--extend-exclude"])
+def test_no_option_hides_a_caller(splat_ls, option):
+    assert messages(splat_ls, f"{option} ./main.tf") == UNDECLARED
+    splat_ls(UPDATE)
+    splat_ls(f"{UPDATE} {option} ./main.tf")
+    assert splat_ls("check --baseline old.json").status == 0
+
+
+def test_a_caller_that_the_settings_exclude_stays_hidden_with_an_option(splat_ls):
+    splat_ls.write({"other.toml": 'exclude = ["./main.tf"]'})
+    assert messages(splat_ls, "--config other.toml --exclude unrelated") == []
+
+
+def test_a_caller_in_another_checked_repository_does_not_count(splat_ls):
+    splat_ls.write({"app/main.tf": CALL.replace("./", "../") + "locals { a = local.generated }\n"})
+    make_repository("app")
+    make_repository("modules")
+    assert messages(splat_ls, "app modules") == []
+
+
+def test_a_run_that_frees_its_memory_still_searches(splat_ls, monkeypatch):
+    monkeypatch.setattr("splat_ls.cli.memory._CACHE_BUDGET", -float("inf"))
+    splat_ls.write({"main.tf": "", "app/main.tf": "", "stack/main.tf": CALL.replace("./", "../")})
+    assert messages(splat_ls) == UNDECLARED
+
+
+PRINTING_READS = """
+import sys
+from splat_ls.__main__ import main
+
+def on_event(event, arguments):
+    if event == "open" and str(arguments[0]).endswith("unrelated.tf"):
+        print("read", file=sys.stderr, flush=True)
+
+sys.addaudithook(on_event)
+main()
+"""
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "check modules",
+        "check modules --jobs 2",
+        "check --modules modules/net/main.tf",
+        "check modules --var-file a.tfvars",
+        "fix modules",
+        "explain aws_subnet.old[*].id --in modules/net",
+    ],
+)
+@pytest.mark.parametrize("repositories", [[], ["."], [".", "modules"]])
+def test_a_command_reads_an_unchecked_file_once(splat_ls, repositories, command):
+    unchecked = "modules/unrelated.tf" if "net" in command else "other/unrelated.tf"
+    splat_ls.write({f"modules/m{number}/main.tf": "locals { a = local.generated }" for number in range(100)})
+    splat_ls.write({unchecked: "", "a.tfvars": ""})
+    for folder in repositories:
+        make_repository(folder)
+    program = [sys.executable, "-c", PRINTING_READS, *command.split()]
+    ran = subprocess.run(program, capture_output=True, encoding="utf-8", check=False)
+    assert UNDECLARED[0] in ran.stdout
+    assert ran.stderr.splitlines().count("read") == 1
 
 
 def test_workers_search_too(splat_ls):
@@ -108,3 +178,12 @@ def test_callers_are_only_searched_if_a_name_is_in_doubt(splat_ls, code, is_sear
     with Profile() as profile:
         splat_ls("check")
     assert any(entry.code is CallerIndex._scan.__code__ for entry in profile.getstats()) is is_searched
+
+
+def test_a_typo_in_tfvars_needs_no_search(splat_ls):
+    splat_ls.write({"app/main.tf": 'variable "audit" {}\n', "app/terraform.tfvars": "audti = true\n"})
+    splat_ls.write({"other/unrelated.tf": 'variable "audti" {}\n'})
+    program = [sys.executable, "-c", PRINTING_READS, "check", "app"]
+    ran = subprocess.run(program, capture_output=True, encoding="utf-8", check=False)
+    assert "[ignored-attribute]" in ran.stdout
+    assert ran.stderr == ""

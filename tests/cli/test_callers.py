@@ -36,3 +36,8 @@ def test_an_update_keeps_the_style_findings_of_callers(splat_ls):
     before = splat_ls.read("old.json")
     splat_ls("check --modules net/main.tf --baseline old.json --update-baseline")
     assert splat_ls.read("old.json") == before
+
+
+def test_an_option_only_skips_the_caller_that_it_names(splat_ls):
+    splat_ls.write(FILES)
+    assert splat_ls("check --modules net/main.tf --extend-exclude ./app").out.startswith("prod/outputs.tf:1:")

@@ -10,7 +10,8 @@ import pytest
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="Needs signals, and workers that are forked.")
 
 OLD = "locals {\n  a = x.*.id\n}\n"
-MODULES = {f"{number}/main.tf": OLD for number in range(100)}
+MODULES = {f"{number}/main.tf": OLD + "terraform {}\n" for number in range(100)}
+"""Only the workers open these files, because a module with a `terraform` block needs no search for its callers."""
 PROGRAM = """
 import os, signal, sys
 from splat_ls.__main__ import main
@@ -62,3 +63,18 @@ def test_a_crash_outside_of_any_file(splat_ls):
     assert ran.returncode == 2
     assert ran.stderr.startswith("error: Stopped by an internal error (KeyError)\nTraceback")
     assert "secret" not in ran.stderr
+
+
+def test_a_crash_in_the_search_for_callers_reaches_the_worker(splat_ls):
+    in_doubt = """variable "zones" { default = ["west"] }
+resource "terraform_data" "a" { for_each = toset(var.zones) }
+moved {
+  from = terraform_data.a[0]
+  to   = terraform_data.a["wset"]
+}
+"""
+    splat_ls.write({**MODULES, "0/moved.tf": in_doubt, "other/main.tf": ""})
+    folders = " ".join(map(str, range(100)))
+    ran = run(f"check --jobs 2 {folders}", event="os.scandir", file="/other", action="raise KeyError")
+    assert ran.returncode == 2
+    assert ran.stderr == "error: 0/moved.tf:3: This value isn't checked because of an internal error (KeyError)\n"

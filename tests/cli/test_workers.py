@@ -27,3 +27,13 @@ def test_forked_workers_need_no_current_folder(splat_ls, monkeypatch):
     ran = splat_ls(f"check --jobs 2 {splat_ls.folder}")
     assert (ran.status, ran.err) == (1, "")
     assert ran.out.startswith(f"{splat_ls.folder}/m7/ids.tf:1:16: information[legacy-splat]")
+
+
+def test_spawned_workers_get_the_callers_that_the_settings_allow(splat_ls, monkeypatch):
+    spawn = multiprocessing.get_context("spawn")
+    monkeypatch.setattr("multiprocessing.get_context", lambda _method: spawn)
+    splat_ls.write({f"m{number}/main.tf": "locals { a = var.gone }\n" for number in range(100)})
+    splat_ls.write({f"{name}.tf": f'module "{name}" {{ source = "./{name}" }}\n' for name in ("m1", "m2")})
+    splat_ls.write({"other.toml": 'exclude = ["./m2.tf"]'})
+    finding, _ = splat_ls("check --jobs 2 --config other.toml --format concise").out.splitlines()
+    assert finding.startswith("m1/main.tf:1:14: warning[unknown-name]")

@@ -10,7 +10,7 @@ from itertools import product
 from splat_ls.base.record import replace
 from splat_ls.cli.baseline.entries import Entry, Matching, entry_for, without_line
 from splat_ls.cli.baseline.storage import DamagedBaselineError, by_file, folder_of, read_baseline, write_baseline
-from splat_ls.cli.linter import Linter
+from splat_ls.cli.linter import Linter, quiet_workspace
 from splat_ls.cli.report import Report
 from splat_ls.cli.selection import Selection
 from splat_ls.hcl.syntax.tree import Tree
@@ -22,8 +22,6 @@ from splat_ls.terraform.module.module import Module
 from splat_ls.workspace.call_graph import descendants
 from splat_ls.workspace.effective_settings import Overrides
 from splat_ls.workspace.files import VarFile
-from splat_ls.workspace.git import repository_root
-from splat_ls.workspace.walk import walk
 from splat_ls.workspace.workspace import Workspace
 
 
@@ -120,14 +118,16 @@ def _of_other_modules(
     """
     entries = sum(unmatched.values(), Counter[Entry]())
     sources = {file: _checked_through(file, checked, linter.workspace) for file in unmatched}
+    modules = {module_folder(paths[0]) for paths in sources.values()}
+    # Without a repository, also search the baseline's folder, because the baseline may have entries from all of it.
+    roots = sorted({root for module in modules for root in linter.caller_index.roots(module, folder)})
+    linter.caller_index.scan(roots)
+    files = linter.caller_index.files(roots)
     # Use a new workspace without this run's `--exclude`, because another run may check the excluded modules.
     var_files = tuple(VarFile(file, linter.workspace.as_tfvars(file).text) for file in unmatched)
-    overrides = Overrides(config=linter.workspace.all_settings.overrides.config, var_files=var_files)
-    workspace = Linter(Selection(), overrides).workspace
-    repositories = {repository_root(module_folder(paths[0])) for paths in sources.values()}
-    roots = {repository or fallback for repository in repositories for fallback in (os.getcwd(), folder)}
-    files = {path for root in roots for path in walk(root, workspace.is_excluded) if isinstance(path, str)}
-    workspace.all_settings.override(replace(overrides, root_modules=frozenset(map(module_folder, files))))
+    config = linter.workspace.all_settings.overrides.config
+    root_modules = frozenset(map(module_folder, files))
+    workspace = quiet_workspace(Overrides(config=config, var_files=var_files, root_modules=root_modules))
     by_module: dict[Module, list[str]] = {}
     for path in sorted(files):
         by_module.setdefault(workspace.module(path), []).append(path)

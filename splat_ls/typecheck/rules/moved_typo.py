@@ -26,7 +26,6 @@ from splat_ls.lint.messages.redaction import may_quote_key
 from splat_ls.lint.rule import NameRule, NameViolation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import Declaration, Repetition
-from splat_ls.terraform.index.sources import CALL
 from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
@@ -164,7 +163,7 @@ def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, mod
     if not possible:
         # The keys in a called module's own plans prove nothing, because a caller may pass others.
         # For example, the default may only have "mysql", while the caller also passes "mssql".
-        if module.sources.is_in_neighbor(CALL):
+        if module.sources.is_called():
             return
         # Say where the keys come from, because `-var` may add more.
         reads_tfvars = any(map(module.is_in_tfvars, variables_read(module, for_each)))
