@@ -1,6 +1,7 @@
 """No fix is automatic in a module for Terraform 0.11, which can't read `[*]`. No fix adds `one` before 0.15."""
 
 import json
+from pathlib import Path
 
 import pytest
 
@@ -183,3 +184,57 @@ def test_a_fix_keeps_a_call_to_one_that_the_author_has_written(splat_ls):
 def test_an_optional_instance_stays_one_value_without_one(splat_ls):
     splat_ls.write({"versions.tf": requiring("~> 0.14.0"), "main.tf": SWITCH % "aws_eip.nat.id"})
     assert "use `try(aws_eip.nat[0].id, null)`" in splat_ls("check --format concise").out
+
+
+def calling(*folders):
+    return "".join(f'module "m{number}" {{\n  source = "{folder}"\n}}\n' for number, folder in enumerate(folders))
+
+
+@pytest.mark.parametrize("command", ["fix", "fix --unsafe", "fix old/main.tf net/main.tf vpc/main.tf"])
+@pytest.mark.parametrize(("sign", "line"), [(requiring("< 0.12"), 2), (QUOTED % "list", 3)])
+def test_the_modules_that_an_old_one_calls_are_not_changed(splat_ls, sign, line, command):
+    files = {"old/main.tf": sign + calling("../net"), "net/main.tf": MAIN + calling("../vpc"), "vpc/main.tf": MAIN}
+    splat_ls.write(files)
+    ran = splat_ls(command)
+    assert {name: splat_ls.read(name) for name in files} == files
+    why = f"This module isn't fixed, because a module for Terraform 0.11 or older calls it. See old/main.tf:{line}"
+    assert (ran.status, ran.err) == (0, f"warning: net: {why}\nwarning: vpc: {why}\n")
+    assert ran.out.endswith("Nothing was fixed.\n6 findings left.\n")
+
+
+@pytest.mark.parametrize(
+    ("code", "is_modern"),
+    [
+        (requiring(">= 0.12"), True),
+        ('resource "terraform_data" "a" { for_each = {} }\n', True),
+        ('resource "a_b" "c" {\n  dynamic "d" {\n    for_each = []\n    content {}\n  }\n}\n', True),
+        (requiring(">= 0.11"), False),
+        ("locals { for_each = 1 }\n", False),
+        ("locals = {}\n", False),
+    ],
+)
+def test_a_child_that_0_11_cannot_run_is_fixed_with_its_children(splat_ls, code, is_modern):
+    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./net"), "net/other.tf": code})
+    splat_ls.write({"net/main.tf": MAIN + calling("../vpc"), "vpc/main.tf": MAIN})
+    splat_ls("fix")
+    assert ("[*]" in splat_ls.read("net/main.tf")) is is_modern
+    assert ("[*]" in splat_ls.read("vpc/main.tf")) is is_modern
+
+
+def test_one_old_caller_is_enough(splat_ls):
+    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./new", "./vpc"), "vpc/main.tf": MAIN})
+    splat_ls.write({"new/main.tf": requiring(">= 1.5") + calling("../vpc")})
+    splat_ls("fix")
+    assert splat_ls.read("vpc/main.tf") == MAIN
+
+
+def test_a_file_of_the_child_is_not_changed_through_a_link(splat_ls):
+    splat_ls.write({"old/main.tf": requiring("< 0.12") + calling("../net"), "net/b.tf": "", "new/main.tf": MAIN})
+    (splat_ls.folder / "net/main.tf").symlink_to(Path("../new/main.tf"))
+    assert "calls it" in splat_ls("fix old new").err
+    assert splat_ls.read("new/main.tf") == MAIN
+
+
+def test_a_child_with_a_sign_of_its_own_gets_one_warning(splat_ls):
+    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./net"), "net/main.tf": requiring("< 0.12") + MAIN})
+    assert splat_ls("fix").err == f"warning: net/main.tf:2: {WHY}\n"
