@@ -12,6 +12,7 @@ The rest has no finding:
     a checked module's broken JSON or override file             error
     a broken `--var-file`                                       error, as the option is read (options.py)
     a named, broken tfvars file that no module reads            error
+    a checked module's tfvars file that can't be opened         error, but only a warning in `fix`
     valid code that's nested too deeply                         warning
     a broken file that a checked file depends on                warning
     a tfvars file that's too large, or whose finding is hidden  warning
@@ -24,6 +25,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable
+from typing import Final
 
 from splat_ls.base.record import replace
 from splat_ls.cli.problem import Problem, Problems
@@ -40,6 +42,8 @@ from splat_ls.terraform.index.data_tree import declaration_error, read_error
 from splat_ls.terraform.index.file_names import is_linted, is_lock_file, is_module_file, is_override, module_folder
 from splat_ls.workspace.files import Unreadable
 from splat_ls.workspace.workspace import Workspace
+
+_HOW_TO_SKIP: Final = "To skip this file, add it to the `exclude` setting"
 
 
 def record_parse_errors(path: str, tree: Tree, errors: Iterable[ParseError], problems: Problems) -> None:
@@ -89,23 +93,31 @@ def warn_of_broken_declarations(path: str, workspace: Workspace, skip: Collectio
             problems.coverage.unread.add(file)
 
 
+def reject_unopened_tfvars(path: str, workspace: Workspace, problems: Problems) -> None:
+    """Records an error for each tfvars file of a file's module that can't be opened, because no plan can use it."""
+    for file in filter(_holds_values, workspace.read_errors(path)):
+        content = workspace.tree(file)
+        if isinstance(content, Unreadable) and content.is_refused:
+            problems.error(f"{content.reason}. {_HOW_TO_SKIP}", file)
+
+
 def reject_unreported_tfvars(named: Iterable[str], workspace: Workspace, problems: Problems) -> None:
     """Records an error for each broken file in `named` that the check hasn't reported, or a commit hook would pass.
 
     For example, no module reads a tfvars file that Git ignores.
     """
     reached = set(map(os.path.realpath, problems.coverage.unread))
+    rejected = {os.path.realpath(error.path) for error in problems.errors if error.path}
     for file in named:
-        is_reported = os.path.realpath(file) in reached and _is_opened(file, workspace)
+        real = os.path.realpath(file)
+        is_reported = real in rejected or (real in reached and _is_opened(file, workspace))
         if not is_reported and not workspace.is_excluded(file) and (error := workspace.tfvars_error(file)):
             problems.error(error.reason, file, error.line)
 
 
 def _syntax_error_in_tfvars(file: str, folder: str, workspace: Workspace, selection: Selection) -> Report | None:
     """Returns the finding of an unreadable input of the module in `folder`. None if it's hidden, or there's none."""
-    # Every input that's neither configuration nor a lock file holds values, whatever its name.
-    # For example, `var-files` can list `prod.vars`.
-    if is_module_file(file) or is_lock_file(file) or not _is_opened(file, workspace):
+    if not _holds_values(file) or not _is_opened(file, workspace):
         return None
     tree = workspace.as_tfvars(file)
     error = read_error(tree)
@@ -114,9 +126,14 @@ def _syntax_error_in_tfvars(file: str, folder: str, workspace: Workspace, select
     settings = selection.applied(workspace.syntax_settings(file, folder))
     for _, finding in unreadable_tfvars(tree, error, settings, RULES):
         if finding.severity.reaches(selection.level):
-            advised = Message(f"{error.reason}. To skip this file, add it to the `exclude` setting")
+            advised = Message(f"{error.reason}. {_HOW_TO_SKIP}")
             return Report.of(file, tree.document, replace(finding, parts=advised))
     return None
+
+
+def _holds_values(file: str) -> bool:
+    """Returns whether a module's input is tfvars. Its name doesn't show that, because `var-files` can list `a.vars`."""
+    return not is_module_file(file) and not is_lock_file(file)
 
 
 def _is_opened(file: str, workspace: Workspace) -> bool:

@@ -1,5 +1,6 @@
 """A tfvars file that doesn't parse is an ordinary finding, however the check reaches it."""
 
+import errno
 import json
 from pathlib import Path
 
@@ -186,3 +187,54 @@ output "b" { value = terraform_data.b["web"].id }
     # SOPS doesn't encrypt keys, so those are still checked.
     splat_ls.write({"secrets.auto.tfvars.json": json.dumps(values | {"disk": {"szie": secret}})})
     assert found(splat_ls) == [("secrets.auto.tfvars.json", "ignored-attribute")]
+
+
+@pytest.fixture
+def _forbidden(monkeypatch):
+    """Stands in for the system, because root may open any file. No file with "prod" in its name can be opened."""
+    real_open = open
+
+    def guarded_open(file, *arguments, **options):
+        if "prod" in Path(str(file)).name:
+            raise PermissionError(errno.EACCES, "Permission denied")
+        return real_open(file, *arguments, **options)
+
+    monkeypatch.setattr("builtins.open", guarded_open)
+
+
+@pytest.mark.usefixtures("_forbidden")
+@pytest.mark.parametrize("arguments", ["", "main.tf", "NAME", "--strict", "--exit-zero --ignore syntax-error"])
+@pytest.mark.parametrize(
+    ("name", "settings"),
+    [("prod.auto.tfvars", ""), ("envs/prod.tfvars", ""), ("prod.tfvars", "var-files = ['prod.tfvars']")],
+)
+def test_a_file_that_cannot_be_opened_is_an_error_until_it_is_excluded(splat_ls, name, settings, arguments):
+    splat_ls.write({name: "zones = []\n", ".splat-ls.toml": settings})
+    check = f"check {arguments.replace('NAME', name)}"
+    ran = splat_ls(check)
+    error = f"error: {name}: Permission denied. To skip this file, add it to the `exclude` setting\n"
+    assert (ran.status, ran.err) == (2, error)
+    splat_ls.write({".splat-ls.toml": f"{settings}\nexclude = ['{name}']"})
+    assert splat_ls(check).status == 0
+
+
+@pytest.mark.usefixtures("_forbidden")
+def test_fix_only_warns_of_a_file_that_cannot_be_opened(splat_ls):
+    splat_ls.write({"prod.auto.tfvars": "zones = []\n"})
+    ran = splat_ls("fix")
+    assert (ran.status, ran.err) == (0, "warning: prod.auto.tfvars: Permission denied. The file's values are unknown\n")
+
+
+@pytest.mark.usefixtures("_forbidden")
+def test_a_file_that_is_missing_or_never_read_need_not_be_opened(splat_ls):
+    splat_ls.write({"net/main.tf": MAIN, "net/prod.auto.tfvars": "", "tests/prod.tfvars": ""})
+    splat_ls.write({"other.tf": 'module "net" { source = "./net" }\n'})
+    (splat_ls.folder / "terraform.tfvars").symlink_to(Path("missing"))
+    ran = splat_ls("check main.tf other.tf")
+    assert (ran.status, ran.err) == (0, "")
+
+
+def test_a_syntax_error_below_the_level_is_not_shown(splat_ls):
+    splat_ls.write({"prod.tfvars": BROKEN, ".splat-ls.toml": 'rules.syntax-error = "warning"'})
+    assert found(splat_ls, "--level warning") == [("prod.tfvars", "syntax-error")]
+    assert found(splat_ls, "--level error") == []
