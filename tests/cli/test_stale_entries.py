@@ -55,3 +55,11 @@ def test_an_entry_that_still_accepts_a_call_does_not_count(splat_ls):
     assert splat_ls(UPDATE).out == "Wrote 2 findings to old.json.\n"
     splat_ls.write({"main.tf": call.replace("false", "1 > 2")})
     assert splat_ls(CHECK).out == "No new findings in 3 files.\n"
+
+
+def test_equal_entries_count_separately(splat_ls):
+    block = 'resource "terraform_data" "%s" {\n  input = var.hosts.*.id\n}\n'
+    splat_ls.write({"main.tf": block % "a" + block % "b"})
+    splat_ls(UPDATE)
+    splat_ls.write({"main.tf": ""})
+    assert "The baseline has 2 entries whose lines are gone" in splat_ls(CHECK).out

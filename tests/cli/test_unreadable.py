@@ -81,3 +81,10 @@ def test_a_baseline_keeps_its_entries(splat_ls, damage, is_kept):
 def test_the_name_of_a_baseline_stays_on_its_line(splat_ls):
     splat_ls.write({"main.tf": SWITCH})
     assert "\n::error" not in splat_ls("check --baseline 'a\n::error::/b.json'").err
+
+
+def test_a_broken_json_file_is_no_error_once_it_is_excluded(splat_ls):
+    splat_ls.write({"main.tf": SINGLE, "generated.tf.json": "{,}"})
+    assert splat_ls("check").status == 2
+    splat_ls.write({".splat-ls.toml": 'exclude = ["generated.tf.json"]'})
+    assert splat_ls("check").status == 0

@@ -53,3 +53,13 @@ def test_the_findings_follow_the_call(tmp_path):
 def test_an_excluded_caller_does_not_count(tmp_path):
     write(tmp_path, {"main.tf": CALL, "net/main.tf": CHILD})
     assert Editor(tmp_path, options={"exclude": ["./main.tf"]}).open("net/main.tf", CHILD).codes == []
+
+
+def test_a_closed_caller_gets_its_names_once_it_is_called(tmp_path):
+    write(tmp_path, {"main.tf": "", "app/main.tf": CALL.replace("./", "../") + CHILD, "net/main.tf": ""})
+    editor = Editor(tmp_path)
+    editor.open("net/main.tf", "")
+    assert editor.codes("app/main.tf") == []
+    write(tmp_path, {"main.tf": CALL.replace("net", "app")})
+    editor.file_changed("main.tf")
+    assert editor.codes("app/main.tf") == ["unknown-name"]
