@@ -5,6 +5,12 @@ Two things cause that evaluation, and a request needs neither of them up front:
 
 - Looking for the failures in the called module. Their findings have no action, apart from "Ignore".
 - Validating a repair whose value reaches the call. Only the repairs of the selected findings are needed.
+
+So a request only waits for the called module in three cases:
+
+- A selected repair changes a value that's passed to the call, and has to be validated.
+- The server has to decide whether to offer "Update all references". That validates the repair of each reference.
+- The user's menu would otherwise be empty. It may then offer to ignore the call's finding.
 """
 
 from __future__ import annotations

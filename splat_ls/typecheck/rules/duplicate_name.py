@@ -19,8 +19,8 @@ class DuplicateName(NameRule):
         resource "aws_subnet" "private" { … }
         resource "aws_subnet" "private" { … }  # rename or remove it
 
-    Declarations in different files are only compared if their folder has a `terraform` or `language` block, or if one
-    of your modules calls it. Other folders often hold unrelated snippets.
+    Declarations in different files are only compared if their folder has a `terraform` or `language` block, or if a
+    `.tf` or `.tofu` file calls it. Other folders often hold unrelated snippets.
 
     If each file in a folder is a separate root module, turn this rule off there, as described for `unknown-name`.
 

@@ -20,7 +20,7 @@ class ForEachUnknown(ExpressionRule):
         for_each = { for i, o in aws_instance.web : i => o.id }
 
     If the instances already exist, they need `moved` blocks for the new keys, or they're destroyed and created again.
-    `moved-typo` only checks their targets for typos, so read the plan.
+    `moved-typo` only finds obvious mistakes in them, so read the plan.
 
     An ID that's passed to a module is reported, too, if the module uses it as a key.
 

@@ -54,8 +54,8 @@ class MovedTypo(NameRule):
 
     The rule also reports a target that lacks the key that `for_each` needs, or the index that `count` needs.
 
-    It doesn't look inside a called module. It only reports obvious mistakes, because old `moved` blocks often stay
-    after their target is gone. So you still have to read the plan.
+    In `module.net.aws_vpc.this`, only `module.net` is checked. The rule only reports obvious mistakes, because old
+    `moved` blocks often stay after their target is gone. So you still have to read the plan.
 
     `fix` changes nothing, even with `--unsafe`. Editors offer to correct a typo, unless the key comes from tfvars.
     """
