@@ -197,6 +197,7 @@ class EvalState(Record, frozen=False):
             self.failures[number] = replace(failure, iterations=(*failure.iterations, iteration))
 
     def mark_may_fail(self) -> None:
+        """Records that an operation fails for some values. `try`, `can` and conditionals take that into account."""
         self.risks += 1
 
     # ---------------------------------------------------------------------------------- budget
