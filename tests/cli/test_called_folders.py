@@ -80,6 +80,24 @@ def test_a_caller_in_another_checked_repository_does_not_count(splat_ls):
     assert messages(splat_ls, "app modules") == []
 
 
+@pytest.mark.parametrize("arguments", ["modules/net vendor/app", "vendor/app modules/net"])
+def test_a_caller_in_an_ignored_repository_does_not_count_outside_it(splat_ls, arguments):
+    splat_ls.write({"main.tf": "", ".gitignore": "vendor"})
+    splat_ls.write({"vendor/app/main.tf": CALL.replace("./", "../../") + "locals { a = local.generated }\n"})
+    make_repository()
+    make_repository("vendor/app")
+    assert messages(splat_ls, arguments) == []
+
+
+@pytest.mark.parametrize("arguments", ["modules/net app", "app modules/net"])
+def test_a_caller_in_a_nested_repository_counts_in_any_order(splat_ls, arguments):
+    splat_ls.write({"main.tf": "", ".gitmodules": '[submodule "app"]\npath = app\n'})
+    splat_ls.write({"app/main.tf": CALL.replace("./", "../") + "locals { a = local.generated }\n"})
+    make_repository()
+    make_repository("app")
+    assert messages(splat_ls, arguments) == UNDECLARED
+
+
 def test_a_run_that_frees_its_memory_still_searches(splat_ls, monkeypatch):
     monkeypatch.setattr("splat_ls.cli.memory._CACHE_BUDGET", -float("inf"))
     splat_ls.write({"main.tf": "", "app/main.tf": "", "stack/main.tf": CALL.replace("./", "../")})
@@ -97,6 +115,12 @@ def on_event(event, arguments):
 sys.addaudithook(on_event)
 main()
 """
+
+
+def reads_of_unrelated_file(command):
+    program = [sys.executable, "-c", PRINTING_READS, *command.split()]
+    ran = subprocess.run(program, capture_output=True, encoding="utf-8", check=False)
+    return ran.stdout, ran.stderr.splitlines().count("read")
 
 
 @pytest.mark.parametrize(
@@ -117,10 +141,9 @@ def test_a_command_reads_an_unchecked_file_once(splat_ls, repositories, command)
     splat_ls.write({unchecked: "", "a.tfvars": ""})
     for folder in repositories:
         make_repository(folder)
-    program = [sys.executable, "-c", PRINTING_READS, *command.split()]
-    ran = subprocess.run(program, capture_output=True, encoding="utf-8", check=False)
-    assert UNDECLARED[0] in ran.stdout
-    assert ran.stderr.splitlines().count("read") == 1
+    output, reads = reads_of_unrelated_file(command)
+    assert UNDECLARED[0] in output
+    assert reads == 1
 
 
 def test_workers_search_too(splat_ls):
@@ -183,7 +206,23 @@ def test_callers_are_only_searched_if_a_name_is_in_doubt(splat_ls, code, is_sear
 def test_a_typo_in_tfvars_needs_no_search(splat_ls):
     splat_ls.write({"app/main.tf": 'variable "audit" {}\n', "app/terraform.tfvars": "audti = true\n"})
     splat_ls.write({"other/unrelated.tf": 'variable "audti" {}\n'})
-    program = [sys.executable, "-c", PRINTING_READS, "check", "app"]
-    ran = subprocess.run(program, capture_output=True, encoding="utf-8", check=False)
-    assert "[ignored-attribute]" in ran.stdout
-    assert ran.stderr == ""
+    output, reads = reads_of_unrelated_file("check app")
+    assert "[ignored-attribute]" in output
+    assert reads == 0
+
+
+def test_the_search_ends_at_the_first_repository_with_a_caller(splat_ls):
+    splat_ls.write({"modules/main.tf": CALL.replace("modules/", ""), "other/unrelated.tf": ""})
+    make_repository()
+    make_repository("modules")
+    output, reads = reads_of_unrelated_file("check modules")
+    assert UNDECLARED[0] in output
+    assert reads == 0
+
+
+def test_without_a_repository_a_current_folder_beside_the_module_is_not_searched(splat_ls, monkeypatch):
+    splat_ls.write({"other/unrelated.tf": ""})
+    monkeypatch.chdir("other")
+    output, reads = reads_of_unrelated_file("check ../modules/net")
+    assert "Undeclared names in 1 folder" in output
+    assert reads == 0

@@ -41,3 +41,9 @@ def test_an_update_keeps_the_style_findings_of_callers(splat_ls):
 def test_an_option_only_skips_the_caller_that_it_names(splat_ls):
     splat_ls.write(FILES)
     assert splat_ls("check --modules net/main.tf --extend-exclude ./app").out.startswith("prod/outputs.tf:1:")
+
+
+def test_without_a_repository_the_current_folder_may_be_a_caller_beside_the_module(splat_ls):
+    splat_ls.write(FILES)
+    os.chdir("prod")
+    assert splat_ls("check --modules ../app/main.tf --level error").out.startswith("outputs.tf:1:")

@@ -119,8 +119,8 @@ def _of_other_modules(
     entries = sum(unmatched.values(), Counter[Entry]())
     sources = {file: _checked_through(file, checked, linter.workspace) for file in unmatched}
     modules = {module_folder(paths[0]) for paths in sources.values()}
-    # Without a repository, also search the baseline's folder, because the baseline may have entries from all of it.
-    roots = sorted({root for module in modules for root in linter.caller_index.roots(module, folder)})
+    # The current folder and the baseline's folder count as named, because other runs may have checked all of them.
+    roots = sorted({root for module in modules for root in linter.caller_index.roots(module, os.getcwd(), folder)})
     linter.caller_index.scan(roots)
     files = linter.caller_index.files(roots)
     # Use a new workspace without this run's `--exclude`, because another run may check the excluded modules.
