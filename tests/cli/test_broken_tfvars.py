@@ -2,6 +2,7 @@
 
 import errno
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -216,6 +217,22 @@ def test_a_file_that_cannot_be_opened_is_an_error_until_it_is_excluded(splat_ls,
     assert (ran.status, ran.err) == (2, error)
     splat_ls.write({".splat-ls.toml": f"{settings}\nexclude = ['{name}']"})
     assert splat_ls(check).status == 0
+
+
+def test_a_link_into_a_forbidden_folder_is_no_missing_file(splat_ls, monkeypatch):
+    real_stat = os.stat
+
+    def guarded_stat(path, **options):
+        if str(path).endswith("terraform.tfvars"):
+            raise PermissionError(errno.EACCES, "Permission denied")
+        return real_stat(path, **options)
+
+    splat_ls.write({"secrets/values": "zones = []\n"})
+    (splat_ls.folder / "terraform.tfvars").symlink_to(Path("secrets/values"))
+    monkeypatch.setattr(os, "stat", guarded_stat)
+    ran = splat_ls("check")
+    assert ran.status == 2
+    assert ran.err.startswith("error: terraform.tfvars: Permission denied. To skip this file")
 
 
 @pytest.mark.usefixtures("_forbidden")

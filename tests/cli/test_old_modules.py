@@ -198,7 +198,7 @@ def test_the_modules_that_an_old_one_calls_are_not_changed(splat_ls, sign, line,
     ran = splat_ls(command)
     assert {name: splat_ls.read(name) for name in files} == files
     why = f"This module isn't fixed, because a module for Terraform 0.11 or older calls it. See old/main.tf:{line}"
-    assert (ran.status, ran.err) == (0, f"warning: net: {why}\nwarning: vpc: {why}\n")
+    assert (ran.status, ran.err) == (0, f"warning: net/main.tf: {why}\nwarning: vpc/main.tf: {why}\n")
     assert ran.out.endswith("Nothing was fixed.\n6 findings left.\n")
 
 
