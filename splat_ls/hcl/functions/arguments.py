@@ -47,8 +47,10 @@ def check_count(name: str, arguments: Sequence[Value], state: EvalState) -> None
         raise EvaluationError("Not enough function arguments", FailureKind.COUNT)
     if len(arguments) > len(known.parameters) and known.rest is None:
         raise EvaluationError("Too many function arguments", FailureKind.COUNT)
-    if name == "join" and len(arguments) == 1:
-        raise EvaluationError(CALL_FAILED)  # The signature allows any number of lists, but `join` needs at least one.
+    # The signature of `join` allows any number of lists, but `join` needs at least one.
+    # An argument of unknown type is left alone, because it may turn out to be a list, which gets a type error.
+    if name == "join" and len(arguments) == 1 and arguments[0].is_primitive:
+        raise EvaluationError(CALL_FAILED)
 
     if name in ("format", "formatlist") and any(position >= len(arguments) for position, _ in _verbs(arguments[0])):
         error = EvaluationError(CALL_FAILED, FailureKind.COUNT)

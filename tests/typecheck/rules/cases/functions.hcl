@@ -77,11 +77,33 @@ resource "terraform_data" "joined" { count = 2 }
 resource "terraform_data" "joining" {
   count = 2
   input = join(terraform_data.joined.id)
-#>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `join` takes a separator and a list
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.joined` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.joined[count.index].id`
-#> guess: Use `terraform_data.joined[0].id` (only the first)
 }
+
+### `join` lacks its separator, and its splat visits a map
+resource "terraform_data" "joined" { for_each = toset(["a", "b"]) }
+resource "terraform_data" "joining" {
+  for_each = toset(["a", "b"])
+  input = join(terraform_data.joined[*].id)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.joined` uses `for_each`, so it's a map, not a list
+#> guess: Use `values(terraform_data.joined)[*].id` (needs a second fix)
+}
+
+### `join` lacks its separator, and the type of its elements is unknown
+resource "unknown_thing" "joined" { count = 2 }
+resource "terraform_data" "joining" {
+  count = 2
+  input = join(unknown_thing.joined.label)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `unknown_thing.joined` uses `count`, so it needs an index
+#> manual: Use `unknown_thing.joined[count.index].label`
+#> guess: Use `unknown_thing.joined[0].label` (only the first)
+}
+
+### `join` lacks its separator, and only a default shows the list
+variable "joined" { default = ["a"] }
+locals { a = join(var.joined) }
+#>                ^^^^^^^^^^ warning type-mismatch: With the default of `var.joined`, `join` takes a string, not a list
+#> manual: Use `join(",", var.joined)` for the whole call
 
 ### Swapping the arguments of `join` wouldn't help
 locals {
