@@ -29,6 +29,7 @@ from splat_ls.hcl.syntax.nodes import (
     key_name,
     literal_text,
     step_name,
+    unwrap,
 )
 from splat_ls.hcl.value.display import Detail, may_show
 from splat_ls.hcl.value.type import MAPS, SEQUENCES, Kind
@@ -38,6 +39,7 @@ from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import argument_context, binding_iteration, through_locals, upstream
+from splat_ls.terraform.semantic.projections import COUNTERS
 from splat_ls.terraform.semantic.references import exact_address
 
 
@@ -92,8 +94,6 @@ def _sources(context: NodeContext) -> Sequence[str | NodeContext]:
 
     The keys of a list or set are its elements, and a string is its own key.
     """
-    if not may_show(context.value(), Detail.KEYS):
-        return ()
     if keys := _known_keys(context.value()):
         return keys
     match context.node:
@@ -139,10 +139,18 @@ def _is_word(origin: str | NodeContext) -> bool:
         case Call(name="format", arguments=(pattern, *_)):
             text = without_verbs(literal_text(pattern) or "")
             return bool(text) and _is_word(text)  # `format("%s-%s", pool, i)`
-        case Traversal(steps=(*_, last)) if (step_name(last) or "").endswith("name"):
+        case Traversal(steps=(*_, last)) if (attribute := step_name(last)) and attribute.endswith("name"):
             # A name is taken for a word, because names are rarely numbers. Examples are `o.name` and `x[*].name`.
-            # That doesn't hold if the code may build the name from a number, as in `name = tostring(i)`.
             name = origin.value().each if origin.value().is_sequence else origin.value()
-            calls = {part.node.name for part in upstream(origin) if isinstance(part.node, Call)}
-            return name.type.kinds <= {Kind.STRING} and calls.isdisjoint(("range", "tostring"))
+            is_numbered = any(_may_number(part, attribute) for part in upstream(origin))
+            return name.type.kinds <= {Kind.STRING} and not is_numbered
     return False
+
+
+def _may_number(code: NodeContext, attribute: str) -> bool:
+    """Returns whether `code` may make a number of an attribute, as in `name = tostring(i)` or `name = "0"`."""
+    match code.node:
+        case Object(items=pairs):
+            values = [code.one_line_of(unwrap(pair.value)) for pair in pairs if key_name(pair) == attribute]
+            return any(value in COUNTERS or value.strip('"').isdecimal() for value in values)
+    return isinstance(code.node, Call) and code.node.name in ("range", "tostring")

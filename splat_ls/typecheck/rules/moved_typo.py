@@ -139,7 +139,7 @@ def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> s
 
 
 def _ends_in_key(node: Expression | None) -> bool:
-    return isinstance(node, Traversal) and not isinstance(node.steps[-1], AttributeStep)
+    return isinstance(node, Traversal) and isinstance(node.steps[-1], IndexStep | LegacyIndexStep)
 
 
 def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, module: Module) -> Iterator[NameViolation]:
@@ -148,19 +148,15 @@ def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, mod
     for_each = block.placed("for_each")
     if written is None or for_each is None:
         return
-    possible = possible_keys(module, block.address).names
-    in_plans = (instances_of(plan, block).names for plan in module.all_plans)
-    key_sets = [possible] if possible else in_plans
-    keys: set[str] = set()
-    for names in key_sets:
-        if names is None or written in names:
-            return
-        keys.update(names)
-    meant = surely_meant(written, keys)
+    possible = possible_keys(module, block.address).names or frozenset()
+    if written in possible:
+        return
+    for_any_caller = surely_meant(written, possible)
+    meant = for_any_caller or _meant_in_plans(written, block, module)
     if meant is None or _may_be_history(target, module, meant=(block.address, meant)):
         return
     message = f"`{block.address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
-    if not possible:
+    if not for_any_caller:
         # The keys in a called module's own plans prove nothing, because a caller may pass others.
         # For example, the default may only have "mysql", while the caller also passes "mssql".
         if module.sources.is_called():
@@ -172,6 +168,17 @@ def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, mod
     # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
     fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
     yield NameViolation(span, message, target.start, menu=NameMenu(fix), origin=block.address)
+
+
+def _meant_in_plans(written: str, block: Declaration, module: Module) -> str | None:
+    """Returns the key that `written` is a typo for, if no environment has `written`, but some has that key."""
+    keys: set[str] = set()
+    for plan in module.all_plans:
+        names = instances_of(plan, block).names
+        if names is None or written in names:
+            return None
+        keys.update(names)
+    return surely_meant(written, keys)
 
 
 class _Moves(Record):

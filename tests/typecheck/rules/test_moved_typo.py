@@ -209,6 +209,12 @@ def test_a_sensitive_key_is_never_the_correction(for_each):
     assert "moved-typo" not in codes(ZONES % ("type = bool", for_each) + moved(KEY))
 
 
+def test_the_defaults_decide_between_two_possible_keys():
+    for_each = "var.zones ? { west = 1 } : { west = 1, wet = 2 }"
+    (finding,) = check(ZONES % ("default = true", for_each) + moved(KEY))
+    assert (finding.message, finding.replacement) == (f"With the defaults, {NO_KEY}", '"west"')
+
+
 def test_a_key_that_a_switch_can_turn_on_is_no_typo():
     assert codes(ZONES % ("default = true", "var.zones ? { west = 1 } : { wset = 1 }") + moved(KEY)) == []
 
@@ -249,6 +255,7 @@ def test_a_target_that_no_instance_can_have(source, target, reason):
         ("terraform_data.old[0]", "terraform_data.gateway"),
         ("terraform_data.old[", "terraform_data.subnet[0]"),
         ("terraform_data.old[0]", "terraform_data.subnet[*]"),
+        ("terraform_data.old[*]", "terraform_data.subnet"),
     ],
 )
 def test_a_whole_block_or_an_old_index_is_left_alone(source, target):

@@ -71,6 +71,7 @@ def test_no_key_is_a_number(for_each, index):
         "{ for slot in var.slots : slot => slot }",
         "{ for key, size in var.pools : size => key }",
         "{ for shard in local.shards : shard.name => shard }",
+        "{ for disk in [for i, size in local.numbered : { name = i }] : disk.name => disk }",
         'local.is_live ? { 0 = "a" } : { web = "b" }',
         'merge(local.jobs, { for i in range(var.size) : i => "a" })',
     ],
@@ -79,8 +80,15 @@ def test_a_key_may_be_a_number(for_each, index):
     assert codes(MODULE % (for_each, index)) == []
 
 
-@pytest.mark.parametrize("for_each", ["merge(local.jobs, local.numbered)", "local.loop"])
-def test_keys_that_the_code_does_not_show(for_each):
+@pytest.mark.parametrize(
+    "for_each",
+    [
+        "merge(local.jobs, local.numbered)",
+        "local.loop",
+        '{ for disk in (local.is_live ? [{ name = "0" }, { name = "1" }] : []) : disk.name => disk }',
+    ],
+)
+def test_fixed_keys_that_may_include_the_number(for_each):
     assert codes(MODULE % (for_each, "0")) == []
 
 
