@@ -16,9 +16,16 @@ def attribute_names(value: Value) -> Collection[str]:
 
 
 def similar_names(written: str, names: Iterable[str]) -> list[str]:
-    """Returns the names that are one typo away from `written`, sorted."""
+    """Returns the names that are one typo away from `written`, sorted. Case is ignored."""
+    written = written.lower()
+    # One typo changes the length by one at most, and leaves one half of the name intact.
+    # Test that first, because `difference` is slow, and each of 500 `moved` blocks can search 500 keys.
     lengths = range(len(written) - 1, len(written) + 2)
-    return sorted(name for name in names if len(name) in lengths and _is_one_typo_away(written, name))
+    middle = len(written) // 2
+    start, end = written[:middle], written[middle + 1 :]
+    close = (name for name in names if len(name) in lengths)
+    closer = (name for name in close if name.lower().startswith(start) or name.lower().endswith(end))
+    return sorted(name for name in closer if _is_one_typo_away(written, name.lower()))
 
 
 def names_with_same_words(written: str, names: Iterable[str]) -> list[str]:
@@ -131,15 +138,10 @@ def _differs_in_short_word(written: list[str], known: list[str]) -> bool:
 
 
 def _is_one_typo_away(written: str, name: str) -> bool:
-    """Returns whether two names differ at most in one character or in a swap of two neighbors. Case is ignored."""
+    """Returns whether two names differ at most in one character or in a swap of two neighbors."""
     if min(len(written), len(name)) < 2:
         # Skip names of one letter. Otherwise, `a` would count as a typo for `b`.
         return False
-    written = written.lower()
-    name = name.lower()
-    middle = len(written) // 2
-    if not name.startswith(written[:middle]) and not name.endswith(written[middle + 1 :]):
-        return False  # One typo leaves one half of a name intact. This test is much quicker than `difference`.
     edit = difference(written, name)
     removed = written[edit.span.start : edit.span.end]
     if len(removed) <= 1 and len(edit.text) <= 1:
