@@ -55,6 +55,13 @@ def test_without_a_repository_a_named_folder_is_searched(splat_ls, monkeypatch):
     assert messages(splat_ls, ". ../modules/net") == UNDECLARED
 
 
+def test_without_a_repository_a_named_link_is_searched(splat_ls, monkeypatch):
+    splat_ls.write({"real/main.tf": CALL, "real/modules/net/main.tf": CHILD, "home/notes.txt": ""})
+    monkeypatch.chdir("home")
+    Path("infra").symlink_to(Path("../real"), target_is_directory=True)
+    assert messages(splat_ls, "infra") == UNDECLARED
+
+
 def test_without_a_repository_all_commands_search_the_current_folder(splat_ls):
     assert UNDECLARED[0] in splat_ls("fix modules/net").out
     assert UNDECLARED[0] in splat_ls("explain aws_subnet.old[*].id --in modules/net").out

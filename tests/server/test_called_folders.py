@@ -18,7 +18,10 @@ def test_the_first_diagnostics_have_the_name(tmp_path):
     assert editor.published == ["net/main.tf"]
 
 
-def test_the_other_findings_do_not_wait_for_a_long_search(tmp_path):
+@pytest.mark.parametrize("has_repository", [True, False])
+def test_the_other_findings_do_not_wait_for_a_long_search(tmp_path, has_repository):
+    if has_repository:
+        subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
     others = {f"other{number}/main.tf": "" for number in range(150)}
     write(tmp_path, {**others, "stack/main.tf": CALL.replace("./", "../"), "net/main.tf": CHILD})
     editor = Editor(tmp_path)
