@@ -153,4 +153,6 @@ def _may_number(code: NodeContext, attribute: str) -> bool:
         case Object(items=pairs):
             values = [code.one_line_of(unwrap(pair.value)) for pair in pairs if key_name(pair) == attribute]
             return any(value in COUNTERS or value.strip('"').isdecimal() for value in values)
+        case Call(name="format"):
+            return not _is_word(code)
     return isinstance(code.node, Call) and code.node.name in ("range", "tostring")

@@ -98,6 +98,12 @@ def test_a_name_that_is_used_as_a_number():
     assert codes(MODULE % (for_each + "\ninput = tonumber(each.key)", "0")) == []
 
 
+@pytest.mark.parametrize(("pattern", "expected"), [("%d", []), ("disk-%d", ["wrong-instance-key"])])
+def test_a_formatted_name(pattern, expected):
+    disks = f'[for i, size in local.numbered : {{ name = format("{pattern}", i) }}]'
+    assert codes(MODULE % (f"{{ for disk in {disks} : disk.name => disk }}", "0")) == expected
+
+
 def test_a_computed_position_is_an_old_index_too():
     assert codes(MODULE % ("local.jobs", "count.index % 2")) == ["wrong-instance-key"]
 
