@@ -107,12 +107,10 @@ def test_a_pipe_is_reported_at_the_variable(splat_ls):
 
 
 @pytest.mark.parametrize("arguments", [".", "a"])
-def test_a_name_that_another_module_declares_is_no_typo(splat_ls, arguments):
-    splat_ls.write({"a/main.tf": 'variable "mysql_version" {}\n', "common.tfvars": "mssql_version = 1\n"})
-    splat_ls.write({".splat-ls.toml": 'var-files = ["../common.tfvars"]'})
+def test_the_variables_of_other_modules_play_no_part(splat_ls, arguments):
+    splat_ls.write({"a/main.tf": 'variable "mysql_version" {}\n', "b/main.tf": 'variable "mssql_version" {}\n'})
+    splat_ls.write({"common.tfvars": "mssql_version = 1\n", ".splat-ls.toml": 'var-files = ["../common.tfvars"]'})
     assert underlined(splat_ls, arguments) == [("mssql_version", MESSAGE)]
-    splat_ls.write({"b/main.tf": 'variable "mssql_version" {}\n'})
-    assert underlined(splat_ls, arguments) == []
 
 
 def test_a_file_that_sops_has_encrypted_gets_the_correction_but_no_edit(splat_ls):
