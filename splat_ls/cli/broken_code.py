@@ -132,7 +132,8 @@ def _syntax_error_in_tfvars(file: str, folder: str, workspace: Workspace, select
 
 
 def _holds_values(file: str) -> bool:
-    """Returns whether a module's input is tfvars. Its name doesn't show that, because `var-files` can list `a.vars`."""
+    """Returns whether a module's input is a tfvars file."""
+    # Don't test for `.tfvars`, because `var-files` can list any name, such as `prod.vars`.
     return not is_module_file(file) and not is_lock_file(file)
 
 

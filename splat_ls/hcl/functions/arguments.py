@@ -48,7 +48,7 @@ def check_count(name: str, arguments: Sequence[Value], state: EvalState) -> None
     if len(arguments) > len(known.parameters) and known.rest is None:
         raise EvaluationError("Too many function arguments", FailureKind.COUNT)
     # The signature of `join` allows any number of lists, but `join` needs at least one.
-    # An argument of unknown type is left alone, because it may turn out to be a list, which gets a type error.
+    # An argument of unknown type is left alone, because a list in that place gets a type error instead.
     if name == "join" and len(arguments) == 1 and arguments[0].is_primitive:
         raise EvaluationError(CALL_FAILED)
 

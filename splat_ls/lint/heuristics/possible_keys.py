@@ -111,7 +111,7 @@ def _sources(context: NodeContext) -> Sequence[str | NodeContext]:
             unfiltered = context.value(replace(loop, condition=None))
             return _known_keys(unfiltered) or [context.inside(loop.key or loop.body)]
         case Variable(name=name) if iteration := binding_iteration(context):
-            # A loop variable passes on the keys of its source, unless it's a map's value or a list's position.
+            # A loop variable passes on the keys of its source, unless the variable is a map's value or a list's index.
             # For example, the `k` of `for k, v in map` does, but the `i` of `for i, v in list` doesn't.
             kinds = iteration.source.value().type.kinds
             passing_kinds = SEQUENCES if name == iteration.element_code else MAPS | {Kind.SET}
@@ -154,5 +154,7 @@ def _may_number(code: NodeContext, attribute: str) -> bool:
             values = [code.one_line_of(unwrap(pair.value)) for pair in pairs if key_name(pair) == attribute]
             return any(value in COUNTERS or value.strip('"').isdecimal() for value in values)
         case Call(name="format"):
-            return not _is_word(code)
-    return isinstance(code.node, Call) and code.node.name in ("range", "tostring")
+            return not _is_word(code)  # `format("%d", i)`
+        case Call(name="range" | "tostring"):
+            return True
+    return False

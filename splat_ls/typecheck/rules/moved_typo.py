@@ -131,7 +131,7 @@ def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> s
         case (IndexStep(key=Template()), *_) if has_count:
             return "uses `count`, so it needs an index, not a key"
         case (IndexStep(key=Number()) | LegacyIndexStep(), *rest) if has_for_each:
-            # A move from `x` to `x[0]` is no mistake, because it dates from when `x` got `count`.
+            # A move from `x` to `x[0]` is no mistake, because that move dates from when `x` got `count`.
             # A caller that knows the keys may move the object on.
             is_old = _parts(move.expression("from")) == (block.address, _NO_KEY, *map(_part, rest))
             return None if is_old else "uses `for_each`, so it needs a key, not an index"
@@ -163,7 +163,8 @@ def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, mod
             return
         # Say where the keys come from, because `-var` may add more.
         reads_tfvars = any(map(module.is_in_tfvars, variables_read(module, for_each)))
-        message = f"With the {'values in tfvars' if reads_tfvars else 'defaults'}, {message}"
+        source = "the values in tfvars" if reads_tfvars else "the defaults"
+        message = f"With {source}, {message}"
     span = target.span(key)
     # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
     fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
