@@ -29,7 +29,6 @@ from splat_ls.hcl.syntax.nodes import (
     key_name,
     literal_text,
     step_name,
-    unwrap,
 )
 from splat_ls.hcl.value.display import Detail, may_show
 from splat_ls.hcl.value.type import MAPS, SEQUENCES, Kind
@@ -151,8 +150,10 @@ def _may_number(code: NodeContext, attribute: str) -> bool:
     """Returns whether `code` may make a number of an attribute, as in `name = tostring(i)` or `name = "0"`."""
     match code.node:
         case Object(items=pairs):
-            values = [code.one_line_of(unwrap(pair.value)) for pair in pairs if key_name(pair) == attribute]
-            return any(value in COUNTERS or value.strip('"').isdecimal() for value in values)
+            values = [code.inside(pair).inside(pair.value).unwrapped for pair in pairs if key_name(pair) == attribute]
+            # Follow the values too, because a number can come from elsewhere, as in `name = k` for `{ 1 = "a" }`.
+            texts = (part if isinstance(part, str) else part.one_line_of() for part in (*values, *_origins(values)))
+            return any(text in COUNTERS or text.isdecimal() for text in texts)
         case Call(name="format"):
             return not _is_word(code)  # `format("%d", i)`
         case Call(name="range" | "tostring"):

@@ -104,6 +104,17 @@ def test_a_formatted_name(pattern, expected):
     assert codes(MODULE % (f"{{ for disk in {disks} : disk.name => disk }}", "0")) == expected
 
 
+@pytest.mark.parametrize(("keys", "expected"), [("1 = 1, 2 = 2", []), ("a = 1, b = 2", ["wrong-instance-key"])])
+def test_a_name_that_is_the_key_of_a_map(keys, expected):
+    text = f"""
+variable "on" {{ type = bool }}
+locals {{ disks = [for k, v in {{ {keys} }} : {{ name = k }} if var.on] }}
+resource "terraform_data" "x" {{ for_each = {{ for disk in local.disks : disk.name => disk }} }}
+output "id" {{ value = terraform_data.x[1].id }}
+"""
+    assert codes(text) == expected
+
+
 def test_a_computed_position_is_an_old_index_too():
     assert codes(MODULE % ("local.jobs", "count.index % 2")) == ["wrong-instance-key"]
 
