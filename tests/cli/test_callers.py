@@ -2,6 +2,9 @@
 
 import os
 import subprocess
+import sys
+
+import pytest
 
 OLD = 'locals { old = jsondecode(file("hosts.json")).*.id }\n'
 FILES = {
@@ -47,3 +50,14 @@ def test_without_a_repository_the_current_folder_may_be_a_caller_beside_the_modu
     splat_ls.write(FILES)
     os.chdir("prod")
     assert splat_ls("check --modules ../app/main.tf --level error").out.startswith("outputs.tf:1:")
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows can't delete the current folder.")
+def test_a_repository_needs_no_current_folder(splat_ls, monkeypatch):
+    splat_ls.write(FILES)
+    subprocess.run(["git", "init", "--quiet"], check=True)
+    gone = splat_ls.folder / "gone"
+    gone.mkdir()
+    monkeypatch.chdir(gone)
+    gone.rmdir()
+    assert "prod/outputs.tf:1:" in splat_ls(f"check --modules {splat_ls.folder}/net/main.tf").out

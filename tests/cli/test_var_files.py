@@ -98,12 +98,13 @@ def test_a_called_module_only_gets_the_values_if_it_is_named(splat_ls):
     assert splat_ls("check net prod --var-file off").out.startswith("net/main.tf:3:")
 
 
-def test_only_the_setting_hides_a_call_from_the_values(splat_ls):
+def test_a_call_only_withholds_the_values_if_its_file_is_not_excluded(splat_ls):
     splat_ls.write({"prod/main.tf": "", "prod/old.tf": 'module "net" { source = "../net" }'})
     splat_ls.write({"net/main.tf": SWITCH.replace("false", "true"), "off": "on = false"})
-    assert splat_ls("check --var-file off --exclude old.tf").status == 0
+    assert splat_ls("check --var-file off").status == 0
     splat_ls.write({".splat-ls.toml": 'exclude = ["old.tf"]'})
     assert splat_ls("check --var-file off").out.startswith("net/main.tf:3:")
+    assert splat_ls("check --var-file off --exclude unrelated").status == 0
 
 
 @pytest.mark.parametrize("command", ["check", "fix", "explain var.on"])
