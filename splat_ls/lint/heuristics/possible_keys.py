@@ -38,7 +38,6 @@ from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import argument_context, binding_iteration, through_locals, upstream
-from splat_ls.terraform.semantic.projections import COUNTERS
 from splat_ls.terraform.semantic.references import exact_address
 
 
@@ -138,24 +137,33 @@ def _is_word(origin: str | NodeContext) -> bool:
         case Call(name="format", arguments=(pattern, *_)):
             text = without_verbs(literal_text(pattern) or "")
             return bool(text) and _is_word(text)  # `format("%s-%s", pool, i)`
-        case Traversal(steps=(*_, last)) if (attribute := step_name(last)) and attribute.endswith("name"):
+        case Traversal() if _name_attribute(origin):
             # A name is taken for a word, because names are rarely numbers. Examples are `o.name` and `x[*].name`.
             name = origin.value().each if origin.value().is_sequence else origin.value()
-            is_numbered = any(_may_number(part, attribute) for part in upstream(origin))
-            return name.type.kinds <= {Kind.STRING} and not is_numbered
+            return name.type.kinds <= {Kind.STRING} and not _may_be_numbered(origin)
     return False
 
 
-def _may_number(code: NodeContext, attribute: str) -> bool:
-    """Returns whether `code` may make a number of an attribute, as in `name = tostring(i)` or `name = "0"`."""
-    match code.node:
-        case Object(items=pairs):
-            values = [code.inside(pair).inside(pair.value).unwrapped for pair in pairs if key_name(pair) == attribute]
-            # Follow the values too, because a number can come from elsewhere, as in `name = k` for `{ 1 = "a" }`.
-            texts = (part if isinstance(part, str) else part.one_line_of() for part in (*values, *_origins(values)))
-            return any(text in COUNTERS or text.isdecimal() for text in texts)
-        case Call(name="format"):
-            return not _is_word(code)  # `format("%d", i)`
-        case Call(name="range" | "tostring"):
-            return True
-    return False
+def _name_attribute(origin: str | NodeContext) -> str | None:
+    """Returns the attribute that an origin reads if it's a name, such as the `domain_name` of `o.domain_name`."""
+    if isinstance(origin, str) or not isinstance(origin.node, Traversal):
+        return None
+    attribute = step_name(origin.node.steps[-1])
+    return attribute if attribute and attribute.endswith("name") else None
+
+
+def _may_be_numbered(name: NodeContext) -> bool:
+    """Returns whether the code that builds a name may make a number of it, as in `name = tostring(i)`."""
+    attribute = _name_attribute(name)
+    values = []
+    for part in upstream(name):
+        match part.node:
+            case Object(items=pairs):
+                values += [part.inside(pair).inside(pair.value) for pair in pairs if key_name(pair) == attribute]
+            case Call(name="format") if not _is_word(part):
+                return True  # `format("%d", i)`
+            case Call(name="range" | "tostring"):
+                return True
+    # Where the module writes the name, that code must show a word, because `name = try(v.name, k)` can be any key.
+    # A copy of a name, as in `name = v.name`, is skipped, because `upstream` has already followed `v`.
+    return not all(_name_attribute(origin) or _is_word(origin) for origin in _origins(values))

@@ -115,6 +115,26 @@ output "id" {{ value = terraform_data.x[1].id }}
     assert codes(text) == expected
 
 
+@pytest.mark.parametrize(
+    ("source", "name"),
+    [
+        ("{ 1 = {}, 2 = {} }", "try(v.name, k)"),
+        ("{ 1 = {}, 2 = {} }", 'lookup(v, "name", k)'),
+        ("{ 1 = {}, 2 = {} }", "lower(k)"),
+        ("[for id, zone in { 1 = {}, 2 = {} } : { key = id }]", "v.key"),
+        ('jsondecode(file("disks.json"))', "try(v.name, k)"),
+    ],
+)
+def test_a_computed_name_may_be_a_number(source, name):
+    text = f"""
+variable "on" {{ type = bool }}
+locals {{ disks = [for k, v in {source} : {{ name = {name} }} if var.on] }}
+resource "terraform_data" "x" {{ for_each = {{ for disk in local.disks : disk.name => disk }} }}
+output "id" {{ value = terraform_data.x[1].id }}
+"""
+    assert codes(text) == []
+
+
 def test_a_computed_position_is_an_old_index_too():
     assert codes(MODULE % ("local.jobs", "count.index % 2")) == ["wrong-instance-key"]
 
