@@ -137,33 +137,35 @@ def _is_word(origin: str | NodeContext) -> bool:
         case Call(name="format", arguments=(pattern, *_)):
             text = without_verbs(literal_text(pattern) or "")
             return bool(text) and _is_word(text)  # `format("%s-%s", pool, i)`
-        case Traversal() if _name_attribute(origin):
+        case Traversal() if _reads_name(origin):
             # A name is taken for a word, because names are rarely numbers. Examples are `o.name` and `x[*].name`.
             name = origin.value().each if origin.value().is_sequence else origin.value()
-            return name.type.kinds <= {Kind.STRING} and not _may_be_numbered(origin)
+            return name.type.kinds <= {Kind.STRING} and _only_writes_words(origin)
     return False
 
 
-def _name_attribute(origin: str | NodeContext) -> str | None:
-    """Returns the attribute that an origin reads if it's a name, such as the `domain_name` of `o.domain_name`."""
+def _reads_name(origin: str | NodeContext) -> bool:
+    """Returns whether an origin reads an attribute that ends in `name`, as `o.domain_name` does."""
     if isinstance(origin, str) or not isinstance(origin.node, Traversal):
-        return None
-    attribute = step_name(origin.node.steps[-1])
-    return attribute if attribute and attribute.endswith("name") else None
+        return False
+    return (step_name(origin.node.steps[-1]) or "").endswith("name")
 
 
-def _may_be_numbered(name: NodeContext) -> bool:
-    """Returns whether the code that builds a name may make a number of it, as in `name = tostring(i)`."""
-    attribute = _name_attribute(name)
-    values = []
+def _only_writes_words(name: NodeContext) -> bool:
+    """Returns whether the code that `name` may come from shows no way to make a number of it."""
+    written = []
     for part in upstream(name):
         match part.node:
             case Object(items=pairs):
-                values += [part.inside(pair).inside(pair.value) for pair in pairs if key_name(pair) == attribute]
-            case Call(name="format") if not _is_word(part):
-                return True  # `format("%d", i)`
-            case Call(name="range" | "tostring"):
-                return True
-    # Where the module writes the name, that code must show a word, because `name = try(v.name, k)` can be any key.
-    # A copy of a name, as in `name = v.name`, is skipped, because `upstream` has already followed `v`.
-    return not all(_name_attribute(origin) or _is_word(origin) for origin in _origins(values))
+                name_pairs = [pair for pair in pairs if (key_name(pair) or "").endswith("name")]
+                written += [part.inside(pair).inside(pair.value) for pair in name_pairs]
+            case Call(name="range" | "tostring" | "format") if not _is_word(part):
+                # Any call that may give a number counts, because a name can be built without an object literal.
+                # An example is `zipmap(["name"], [tostring(i)])`.
+                return False
+    # Skip a copy of another name, because `written` also has the original.
+    # For example, `name = disk.host_name` is a copy.
+    originals = [origin for origin in _origins(written) if not _reads_name(origin)]
+    # Each original must show a word, because a computed name can be a number.
+    # For example, `name = try(v.name, k)` can be "1" in a loop over `{ 1 = {} }`.
+    return all(map(_is_word, originals))

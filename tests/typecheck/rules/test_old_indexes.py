@@ -72,6 +72,8 @@ def test_no_key_is_a_number(for_each, index):
         "{ for key, size in var.pools : size => key }",
         "{ for shard in local.shards : shard.name => shard }",
         "{ for disk in [for i, size in local.numbered : { name = i }] : disk.name => disk }",
+        "{ for i in range(var.size) : local.numbered[i].name => i }",
+        '{ for disk in [for i, cidr in var.cidrs : zipmap(["name"], [tostring(i)])] : disk.name => disk }',
         'local.is_live ? { 0 = "a" } : { web = "b" }',
         'merge(local.jobs, { for i in range(var.size) : i => "a" })',
     ],
@@ -85,6 +87,7 @@ def test_a_key_may_be_a_number(for_each, index):
     [
         "merge(local.jobs, local.numbered)",
         "local.loop",
+        '{ for disk in [for i, size in local.numbered : zipmap(["name"], [format("%d", i)])] : disk.name => disk }',
         '{ for disk in (local.is_live ? [{ name = "0" }, { name = "1" }] : []) : disk.name => disk }',
     ],
 )
@@ -122,6 +125,7 @@ output "id" {{ value = terraform_data.x[1].id }}
         ("{ 1 = {}, 2 = {} }", 'lookup(v, "name", k)'),
         ("{ 1 = {}, 2 = {} }", "lower(k)"),
         ("[for id, zone in { 1 = {}, 2 = {} } : { key = id }]", "v.key"),
+        ("[for id, zone in { 1 = {}, 2 = {} } : { zone_name = id }]", "v.zone_name"),
         ('jsondecode(file("disks.json"))', "try(v.name, k)"),
     ],
 )
