@@ -165,12 +165,17 @@ local function run()
 end
 
 local test = coroutine.create(run)
-vim.fn.timer_start(20, function()
+vim.fn.timer_start(20, function(timer)
   local has_passed, problem = coroutine.resume(test)
-  if not has_passed then
+  if coroutine.status(test) ~= "dead" then
+    return
+  end
+  -- Stop `timer` first, because Neovim still runs timers while it waits for the server to exit.
+  vim.fn.timer_stop(timer)
+  if has_passed then
+    vim.cmd("qall!")
+  else
     io.write(("FAILED - %s\n"):format(problem))
     vim.cmd("cquit")
-  elseif coroutine.status(test) == "dead" then
-    vim.cmd("qall!")
   end
 end, { ["repeat"] = -1 })
