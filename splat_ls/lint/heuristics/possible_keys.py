@@ -152,20 +152,24 @@ def _reads_name(origin: str | NodeContext) -> bool:
 
 
 def _only_writes_words(name: NodeContext) -> bool:
-    """Returns whether the code that `name` may come from shows no way to make a number of it."""
-    written = []
+    """Returns whether the code upstream of `name` only gives names that aren't numbers.
+
+    Data that the code doesn't show is trusted, because names are rarely numbers.
+    An example is the result of `yamldecode(file("users.yaml"))`.
+    """
+    name_values = []
     for part in upstream(name):
         match part.node:
             case Object(items=pairs):
                 name_pairs = [pair for pair in pairs if (key_name(pair) or "").endswith("name")]
-                written += [part.inside(pair).inside(pair.value) for pair in name_pairs]
+                name_values += [part.inside(pair).inside(pair.value) for pair in name_pairs]
             case Call(name="range" | "tostring" | "format") if not _is_word(part):
                 # Any call that may give a number counts, because a name can be built without an object literal.
                 # An example is `zipmap(["name"], [tostring(i)])`.
                 return False
-    # Skip a copy of another name, because `written` also has the original.
+    # Skip a copy of another name, because `name_values` also has the original.
     # For example, `name = disk.host_name` is a copy.
-    originals = [origin for origin in _origins(written) if not _reads_name(origin)]
+    originals = [origin for origin in _origins(name_values) if not _reads_name(origin)]
     # Each original must show a word, because a computed name can be a number.
     # For example, `name = try(v.name, k)` can be "1" in a loop over `{ 1 = {} }`.
     return all(map(_is_word, originals))
