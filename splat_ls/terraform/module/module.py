@@ -45,7 +45,7 @@ the user edits `disk`, `edited` keeps `name` and `host` in all three layers, and
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from functools import cached_property, partial
 from typing import Final, TypeVar
@@ -53,13 +53,13 @@ from typing import Final, TypeVar
 from splat_ls.base.queries import ANY_EDIT, QueryCache
 from splat_ls.base.record import Record, field, replace
 from splat_ls.base.span import Offset
-from splat_ls.hcl.syntax.items import Attribute, PlacedAttribute
-from splat_ls.hcl.syntax.nodes import Template
+from splat_ls.hcl.syntax.items import Attribute, Block, PlacedAttribute
+from splat_ls.hcl.syntax.nodes import Template, step_name
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, owner_address, tfvars_address
 from splat_ls.terraform.index.environments import ENVIRONMENTS
-from splat_ls.terraform.index.module_index import ADDRESSES, mention
+from splat_ls.terraform.index.module_index import ADDRESSES, bare_mention, mention, move_dependency
 from splat_ls.terraform.index.overrides import is_replaced
 from splat_ls.terraform.index.sources import Files, Sources, presence_dependency
 from splat_ls.terraform.index.template_file import TEMPLATES, TemplateFile
@@ -196,6 +196,23 @@ class Module:
         name = address.rpartition(".")[2]
         self.record(mention(name))
         return iter(self.database.sources.index.mentioning(name))
+
+    def mentioning_whole(self, address: str) -> Iterator[PlacedAttribute]:
+        """Yields each attribute that has a reference to `address` without further steps, as in `keys(aws_subnet.a)`.
+
+        Unlike with `mentioning`, the running query survives the edit of a reference such as `aws_subnet.a[*].id`.
+        """
+        name = address.rpartition(".")[2]
+        self.record(bare_mention(name))
+        for _, _, placed in self.database.sources.index.mentioning(name):
+            last_steps = [node.steps[-1] for node, _ in placed.attribute.traversals.get(address, ())]
+            if name in map(step_name, last_steps) and not self.is_replaced(placed):
+                yield placed
+
+    def moves_from(self, address: str) -> Sequence[Block]:
+        """Returns the `moved` blocks whose `from` starts with `address`."""
+        self.record(move_dependency(address))
+        return self.database.sources.index.moves.get(address, ())
 
     def is_in_tfvars(self, variable: str) -> bool:
         """Returns whether any tfvars file sets `variable`, in any environment.
