@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import Final, TypeAlias
 
+from splat_ls.base.markup import code_span
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.items import Block, PlacedAttribute, attributes_in
 from splat_ls.hcl.syntax.nodes import (
@@ -37,6 +38,8 @@ _Parts: TypeAlias = tuple[object, ...]
 _NO_KEY: Final = ()
 """Stands for a missing key in `_Parts`. To the engines, `x` is another instance than `x[0]`."""
 
+_KEEP_APPLIED_MOVE: Final = "If this move was ever applied, keep it and add a second `moved` block"
+
 
 class MovedTypo(NameRule):
     """Misspelled or impossible target of a `moved` block.
@@ -52,12 +55,17 @@ class MovedTypo(NameRule):
           to   = aws_subnet.a["wset"]  # "west"
         }
 
-    The rule also reports a target that lacks the key that `for_each` needs, or the index that `count` needs.
+    The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
+    It only notices a missing key if `from` has a key. Otherwise, the whole block may be meant.
+
+    Don't edit a move that was ever applied, because the object is already at its target. Add a second `moved` block
+    from that target to the right one. That also works if the first move hasn't been applied.
 
     In `module.net.aws_vpc.this`, only `module.net` is checked. The rule only reports obvious mistakes, because old
     `moved` blocks often stay after their target is gone. So you still have to read the plan.
 
-    `fix` changes nothing, even with `--unsafe`. Editors offer to correct a typo, unless the key comes from tfvars.
+    `fix` changes nothing, even with `--unsafe`. Editors offer to correct a typo, unless the keys come from
+    defaults or tfvars.
     """
 
     code = "moved-typo"
@@ -99,7 +107,9 @@ moved {
                 yield from _check_name(placed, address, module)
             elif declared and (reason := _why_impossible(declared, steps, move=block)):
                 if not _is_moved_on(placed, module):
-                    message = f"`{address}` {reason}. A plan would destroy the moved object"
+                    # Advise a second block, because the state may already have the object at the impossible target.
+                    # For example, changing an applied `to = x[0]` to `x["a"]` would still destroy `x[0]`.
+                    message = f"`{address}` {reason}, or a plan destroys the object. {_KEEP_APPLIED_MOVE}"
                     yield NameViolation(placed.span(target), message, placed.start, origin=address)
             elif declared and steps and isinstance(steps[0], IndexStep):
                 yield from _check_key(placed, declared, steps[0].key, module)
@@ -118,24 +128,36 @@ def _check_name(target: PlacedAttribute, address: str, module: Module) -> Iterat
 
 
 def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> str | None:
-    """Returns why no instance of `block` can be the target of `move`. `steps` follow the block's name in `to`."""
+    """Returns what's wrong if no instance of `block` can be the target of `move`.
+
+    `steps` follow the block's name in `to`. The result continues a sentence that starts with the block's address.
+    """
     has_for_each = block.repetition is Repetition.FOR_EACH
     has_count = block.repetition is Repetition.COUNT
+    is_single = block.repetition in (Repetition.SINGLE, Repetition.ENABLED)
     match steps:
         case () if not _ends_in_key(move.expression("from")):
             return None  # Without a key on either side, the whole block moves, and each instance keeps its key.
         case () | (AttributeStep(), *_) if has_for_each:
-            return "uses `for_each`, so it needs a key"
+            return "needs a key"
         case () | (AttributeStep(), *_) if has_count:
-            return "uses `count`, so it needs an index"
+            return "needs an index"
         case (IndexStep(key=Template()), *_) if has_count:
-            return "uses `count`, so it needs an index, not a key"
+            return "needs an index"
         case (IndexStep(key=Number()) | LegacyIndexStep(), *rest) if has_for_each:
             # A move from `x` to `x[0]` is no mistake, because that move dates from when `x` got `count`.
             # A caller that knows the keys may move the object on.
-            is_old = _parts(move.expression("from")) == (block.address, _NO_KEY, *map(_part, rest))
-            return None if is_old else "uses `for_each`, so it needs a key, not an index"
+            return None if _only_adds_key(move, block, rest) else "needs a key"
+        case (IndexStep() | LegacyIndexStep() as step, *rest) if is_single:
+            # A move from `x` to `x[0]` destroys nothing here, because the engines refuse it while `x` exists.
+            noun = "key" if step_name(step) else "index"
+            return None if _only_adds_key(move, block, rest) else f"must have no {noun}"
     return None
+
+
+def _only_adds_key(move: Block, block: Declaration, rest: Sequence[Step]) -> bool:
+    """Returns whether the `from` of `move` is its `to` without the key of `block`. `rest` follows that key."""
+    return _parts(move.expression("from")) == (block.address, _NO_KEY, *map(_part, rest))
 
 
 def _ends_in_key(node: Expression | None) -> bool:
@@ -156,19 +178,25 @@ def _check_key(target: PlacedAttribute, block: Declaration, key: Expression, mod
     if meant is None or _may_be_history(target, module, meant=(block.address, meant)):
         return
     message = f"`{block.address}` has no key `{target.text_of(key)}`, so a plan would destroy the moved object"
-    if not for_any_caller:
-        # The keys in a called module's own plans prove nothing, because a caller may pass others.
-        # For example, the default may only have "mysql", while the caller also passes "mssql".
-        if module.sources.is_called():
-            return
-        # Say where the keys come from, because `-var` may add more.
-        reads_tfvars = any(map(module.is_in_tfvars, variables_read(module, for_each)))
-        source = "the values in tfvars" if reads_tfvars else "the defaults"
-        message = f"With {source}, {message}"
     span = target.span(key)
-    # Offer no correction if only a tfvars file has `meant`, because such a file can hold secrets.
-    fix = rename(target.text_of(key), span, string_code(meant)) if may_quote_key(module, block, meant) else None
-    yield NameViolation(span, message, target.start, menu=NameMenu(fix), origin=block.address)
+    if for_any_caller:
+        menu = NameMenu(rename(target.text_of(key), span, string_code(meant)))
+        yield NameViolation(span, message, target.start, menu, origin=block.address)
+        return
+
+    # The keys in a called module's own plans prove nothing, because a caller may pass others.
+    # For example, the default may only have "mysql", while the caller also passes "mssql".
+    if module.sources.is_called():
+        return
+    # Say where the keys come from, and offer no correction, because `-var` or an unseen caller may supply `written`.
+    # The correction would then destroy the object.
+    reads_tfvars = any(map(module.is_in_tfvars, variables_read(module, for_each)))
+    source = "the values in tfvars" if reads_tfvars else "the defaults"
+    message = f"With {source}, {message}"
+    # Don't name a key that only a tfvars file has, because such a file can hold secrets.
+    if may_quote_key(module, block, meant):
+        message += f". The nearest key is {code_span(string_code(meant))}"
+    yield NameViolation(span, message, target.start, origin=block.address)
 
 
 def _meant_in_plans(written: str, block: Declaration, module: Module) -> str | None:

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from splat_ls.base.span import apply_edits
+from tests.support import moves
 from tests.support.findings import check, codes
 from tests.support.tfvars_findings import findings, underlined
 
@@ -13,6 +14,7 @@ resource "terraform_data" "gateway" {}
 resource "terraform_data" "subnet" { for_each = toset(["west", "east", "a\\"side"]) }
 resource "terraform_data" "counted" { count = 2 }
 data "aws_ami" "ubuntu" {}
+module "single" { source = "example/single/aws" }
 module "network" {
   source   = "example/network/aws"
   for_each = { blue = 1 }
@@ -23,11 +25,13 @@ DEFAULT = 'default = ["west", "east"]'
 NAME = "terraform_data.gatewya"
 KEY = 'terraform_data.subnet["wset"]'
 NO_KEY = '`terraform_data.subnet` has no key `"wset"`, so a plan would destroy the moved object'
-TFVARS = "With the values in tfvars, "
+TFVARS = f"With the values in tfvars, {NO_KEY}"
+DEFAULTS = f"With the defaults, {NO_KEY}"
+NEAREST = '. The nearest key is `"west"`'
 
 
 def moved(target, source="terraform_data.old"):
-    return f"moved {{\n  from = {source}\n  to   = {target}\n}}\n"
+    return moves.moved(source, target)
 
 
 @pytest.mark.parametrize(
@@ -123,21 +127,22 @@ def test_a_block_is_not_moved_to_itself():
 
 
 @pytest.mark.parametrize(
-    ("variable", "for_each", "tfvars", "assumption", "is_named"),
+    ("variable", "for_each", "tfvars", "message", "has_fix"),
     [
-        (DEFAULT, "toset(var.zones)", {}, "With the defaults, ", True),
-        (DEFAULT, "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, TFVARS, True),
-        ("", "{ west = var.zones }", {"terraform.tfvars": "1"}, "", True),
-        ("", "var.zones ? { west = 1 } : {}", {"terraform.tfvars": "false"}, "", True),
+        (DEFAULT, "toset(var.zones)", {}, DEFAULTS + NEAREST, False),
+        (DEFAULT, "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, TFVARS + NEAREST, False),
+        ("", "{ west = var.zones }", {"terraform.tfvars": "1"}, NO_KEY, True),
+        ("", "var.zones ? { west = 1 } : {}", {"terraform.tfvars": "false"}, NO_KEY, True),
         ("", "toset(var.zones)", {"terraform.tfvars": '["west"]'}, TFVARS, False),
         ('default = ["east"]', "toset(var.zones)", {"a.tfvars": '["east"]', "b.tfvars": '["west"]'}, TFVARS, False),
     ],
 )
-def test_a_key_is_only_named_if_the_code_has_it(splat_ls, variable, for_each, tfvars, assumption, is_named):
+def test_only_a_key_that_no_caller_can_pass_is_corrected(splat_ls, variable, for_each, tfvars, message, has_fix):
     files = {name: f"zones = {value}\n" for name, value in tfvars.items()}
     splat_ls.write({"main.tf": ZONES % (variable, for_each) + moved(KEY), **files})
-    assert underlined(splat_ls) == [('"wset"', assumption + NO_KEY)]
-    assert ("west" in splat_ls("check --format json").out) is is_named
+    assert underlined(splat_ls) == [('"wset"', message)]
+    assert [finding["fix"] is not None for finding in findings(splat_ls)] == [has_fix]
+    assert ("west" in splat_ls("check --format json").out) is (has_fix or NEAREST in message)
 
 
 @pytest.mark.parametrize(
@@ -212,33 +217,39 @@ def test_a_sensitive_key_is_never_the_correction(for_each):
 def test_the_defaults_decide_between_two_possible_keys():
     for_each = "var.zones ? { west = 1 } : { west = 1, wet = 2 }"
     (finding,) = check(ZONES % ("default = true", for_each) + moved(KEY))
-    assert (finding.message, finding.replacement) == (f"With the defaults, {NO_KEY}", '"west"')
+    assert (finding.message, finding.menu) == (DEFAULTS + NEAREST, ())
 
 
 def test_a_key_that_a_switch_can_turn_on_is_no_typo():
     assert codes(ZONES % ("default = true", "var.zones ? { west = 1 } : { wset = 1 }") + moved(KEY)) == []
 
 
-NEEDS_KEY = "uses `for_each`, so it needs a key"
-NEEDS_INDEX = "uses `count`, so it needs an index"
+NEEDS_KEY = "needs a key"
+NEEDS_INDEX = "needs an index"
+
+SECOND_BLOCK = "If this move was ever applied, keep it and add a second `moved` block"
 
 
 @pytest.mark.parametrize(
     ("source", "target", "reason"),
     [
-        ("terraform_data.old", "terraform_data.subnet[0]", f"`terraform_data.subnet` {NEEDS_KEY}, not an index"),
-        ("terraform_data.old", "terraform_data.subnet.0", f"`terraform_data.subnet` {NEEDS_KEY}, not an index"),
+        ("terraform_data.old", "terraform_data.subnet[0]", f"`terraform_data.subnet` {NEEDS_KEY}"),
+        ("terraform_data.old", "terraform_data.subnet.0", f"`terraform_data.subnet` {NEEDS_KEY}"),
         ("terraform_data.old[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
         ("terraform_data.subnet[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
         ("aws_vpc.main", "module.network.aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
-        ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {NEEDS_KEY}, not an index"),
-        ("terraform_data.old", 'terraform_data.counted["0"]', f"`terraform_data.counted` {NEEDS_INDEX}, not a key"),
+        ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
+        ("terraform_data.old", 'terraform_data.counted["0"]', f"`terraform_data.counted` {NEEDS_INDEX}"),
         ('terraform_data.old["a\\n"]', "terraform_data.counted", f"`terraform_data.counted` {NEEDS_INDEX}"),
+        ("terraform_data.old", "terraform_data.gateway[0]", "`terraform_data.gateway` must have no index"),
+        ("terraform_data.old[0]", "terraform_data.gateway.0", "`terraform_data.gateway` must have no index"),
+        ("terraform_data.old", 'terraform_data.gateway["a"]', "`terraform_data.gateway` must have no key"),
+        ("aws_vpc.main", "module.single[0].aws_vpc.main", "`module.single` must have no index"),
     ],
 )
 def test_a_target_that_no_instance_can_have(source, target, reason):
     (finding,) = (found for found in check(BLOCKS + moved(target, source)) if found.code != "legacy-index")
-    assert finding.message == f"{reason}. A plan would destroy the moved object"
+    assert finding.message == f"{reason}, or a plan destroys the object. {SECOND_BLOCK}"
     assert finding.menu == ()
 
 
@@ -253,6 +264,8 @@ def test_a_target_that_no_instance_can_have(source, target, reason):
         ("module.network.aws_vpc.main", "module.network[0].aws_vpc.main"),
         ("terraform_data.old", "terraform_data.counted[0.0]"),
         ("terraform_data.old[0]", "terraform_data.gateway"),
+        ("terraform_data.gateway", "terraform_data.gateway[0]"),
+        ("aws_vpc.main", "module.single.aws_vpc.main[0]"),
         ("terraform_data.old[", "terraform_data.subnet[0]"),
         ("terraform_data.old[0]", "terraform_data.subnet[*]"),
         ("terraform_data.old[*]", "terraform_data.subnet"),
