@@ -1,15 +1,19 @@
-"""Decides whether a valid fix may be applied automatically, and whether it needs a warning about keys."""
+"""Decides whether a valid fix may be applied automatically, and whether it needs a warning about keys or order."""
 
 from __future__ import annotations
 
 from splat_ls.base.record import replace
+from splat_ls.hcl.syntax.nodes import Traversal
 from splat_ls.lint.fixes.fix import Applicability, Effect, Fix, KeyWarning
+from splat_ls.lint.heuristics.key_order import lists_by_key
+from splat_ls.lint.heuristics.moves import moves_of
 from splat_ls.runner.fix_validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.runner.fix_validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.runner.fix_validation.trial import Trial
 from splat_ls.runner.fix_validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.references import whole_block
 
 
 def downgrade_applicability(fix: Fix, trial: Trial) -> Fix:
@@ -37,6 +41,31 @@ def warn_about_own_keys(fix: Fix, trial: Trial) -> Fix:
     if repetition_of(trial.before.placed) and may_change_keys(trial.before, trial.after):
         return _with_key_warning(fix, trial.before)
     return fix
+
+
+def warn_about_order(fix: Fix, trial: Trial) -> Fix:
+    """Leaves a fix to the author, with a warning, if `moved` blocks show that the fix changes an order that matters.
+
+    For example, `values(x)[*].id` swaps two IDs if `x[0]` has moved to `x["public"]`, and `x[1]` to `x["private"]`.
+    """
+    count = _count_reordered_lists(trial.after)
+    if count == 0 or count <= _count_reordered_lists(trial.before):
+        return fix
+    if fix.applicability.is_opt_in:
+        fix = replace(fix, applicability=Applicability.MANUAL)
+    return fix.with_warnings([KeyWarning.SORTED])
+
+
+def _count_reordered_lists(code: NodeContext) -> int:
+    """Counts the places in `code` that list a block's instances in another order than its `moved` blocks show."""
+    count = 0
+    for node, reference in code.attribute.nodes(Traversal):
+        if not code.contains(reference):
+            continue
+        moves = moves_of(code.module, whole_block(reference, node))
+        if moves.contradicts_values and lists_by_key(reference):
+            count += 1
+    return count
 
 
 def _with_key_warning(fix: Fix, replaced: NodeContext) -> Fix:

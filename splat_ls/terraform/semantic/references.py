@@ -111,6 +111,18 @@ def block_reference(context: NodeContext) -> BlockReference | None:
     return BlockReference(context, node, block, at=key_index, is_direct=is_direct)
 
 
+def trigger_reference(context: NodeContext) -> BlockReference | None:
+    """Like `block_reference`, but for the address of a resource in `replace_triggered_by`."""
+    node = context.node
+    if not isinstance(node, Traversal) or not context.attribute.takes_triggers:
+        return None
+    address, steps = split_address(node)
+    block = context.module.declaration(address)
+    if not steps or block is None or block.block.type != "resource":
+        return None
+    return BlockReference(context, node, block, at=len(node.steps) - len(steps), is_direct=True)
+
+
 def whole_block(context: NodeContext, node: Expression) -> Declaration | None:
     """Returns the resource, data source or module call that an expression names as a whole. Follows locals."""
     found = definition(context.module, node)

@@ -1,0 +1,284 @@
+"""After `for_each` has replaced `count`, repairs follow the `moved` blocks."""
+
+import json
+
+import pytest
+
+from splat_ls.base.span import apply_edits
+from splat_ls.ide.update_references import broken_references
+from tests.support.editor import Editor
+from tests.support.findings import check
+from tests.support.modules import module_of
+from tests.support.moves import ADDRESS, moved, moves, spelled_out
+
+MODULE = """
+variable "size" { type = number }
+variable "tiers" { type = map(string) }
+variable "zones" { type = list(string) }
+variable "usual" { default = ["a", "b"] }
+variable "hosts" { type = list(object({ name = string, on = bool })) }
+resource "terraform_data" "x" {
+  for_each = %s
+  input    = { nics = [{ ip = "a" }] }
+}
+"""
+MAP = "var.tiers"
+LIST = "toset(var.zones)"
+DEFAULT = "toset(var.usual)"
+LOOP = "[for k in var.zones : X[k].id]"
+VALUES = "values(X)[*].id"
+
+
+def module(for_each, other_blocks, value):
+    reader = f'resource "terraform_data" "reader" {{\n  count = 2\n  input = {value}\n}}\n'
+    output = f'output "result" {{ value = {value} }}\n'
+    return spelled_out(MODULE % for_each + (reader if "count.index" in value else output) + other_blocks)
+
+
+def menu(for_each, other_blocks, value):
+    """Returns the advice for `value`, best first. Each entry has the applicability, the code and any label."""
+    finding, *_ = check(module(for_each, other_blocks, value))
+    entries = [f"{fix.applicability.name.lower()} {fix.replacement}{fix.title_suffix}" for fix in finding.fixes]
+    return [entry.replace(ADDRESS, "X") for entry in entries]
+
+
+def first_replacement(for_each, other_blocks, value):
+    finding, *_ = check(module(for_each, other_blocks, value))
+    return finding.advice and finding.advice.replacement.replace(ADDRESS, "X")
+
+
+@pytest.mark.parametrize("value", ["X[0].id", "X.0.id", "X.*.id[0]", "(X[*].id)[0]", "element(X[*].id, 0)"])
+@pytest.mark.parametrize(
+    ("for_each", "keys"),
+    [
+        (MAP, "b"),
+        ("{ a = 1, b = 2 }", "b"),
+        ('toset(["a", "b"])', "b"),
+        ('toset(["a", "b"])', "b a"),
+        ('toset(["c", "b"])', "b"),
+        ('{ for o in [{ name = "a" }, { name = "b" }] : o.name => o }', "b a"),
+        ("{ for o in var.hosts : o.name => o if o.on }", "b"),
+        (DEFAULT, "b a"),
+    ],
+)
+def test_a_move_names_the_key(for_each, keys, value):
+    assert menu(for_each, moves(keys), value)[0].split()[1] == 'X["b"].id'
+
+
+@pytest.mark.parametrize("value", ["X[0].id", "X.*.id[0]"])
+@pytest.mark.parametrize(
+    ("for_each", "keys", "key"),
+    [
+        (LIST, "b", "var.zones[0]"),
+        (DEFAULT, "a", "var.usual[0]"),
+        (DEFAULT, "c", "var.usual[0]"),
+        ("{ for o in var.hosts : o.name => o }", "b", "var.hosts[0].name"),
+        ('toset(["b", "a"])', "_ a", '"b"'),
+    ],
+)
+def test_a_list_that_agrees_with_the_moves_names_the_key(for_each, keys, key, value):
+    assert first_replacement(for_each, moves(keys), value) == f"X[{key}].id"
+
+
+def test_an_index_matters_even_where_the_order_does_not():
+    assert first_replacement(MAP, moves("b"), "toset([X.*.id[0]])") == 'X["b"].id'
+    assert first_replacement(LIST, moves("b"), "toset([X.*.id[0]])") == "X[var.zones[0]].id"
+
+
+@pytest.mark.parametrize(
+    ("for_each", "other_blocks"),
+    [
+        (MAP, moved("terraform_data.bastion[0]", 'X["b"]')),
+        (MAP, moved("X[0]", 'terraform_data.bastion["b"]')),
+        (MAP, moved("X", 'X["b"]')),
+        (MAP, moves("_ b")),
+        (MAP, moves("b") + moved('X["b"]', "terraform_data.bastion")),
+        ('toset(["a", "b"])', moves("_ a")),
+        ('toset(["green", "blue"])', moves("bleu")),
+    ],
+)
+def test_an_index_whose_key_is_in_doubt_gets_no_advice(for_each, other_blocks):
+    assert first_replacement(for_each, other_blocks, "X[0].id") is None
+
+
+def test_a_later_move_renames_the_key():
+    assert first_replacement(MAP, moves("a") + moved('X["a"]', 'X["b"]'), "X[0].id") == 'X["b"].id'
+
+
+def test_a_cycle_of_moves_still_gets_its_finding():
+    cycle = moves("a") + moved('X["a"]', 'X["b"]') + moved('X["b"]', 'X["a"]')
+    assert [finding.code for finding in check(module(MAP, cycle, "X[0].id"))] == ["wrong-instance-key"]
+
+
+def test_a_move_in_json_counts():
+    in_json = json.dumps({"moved": [{"from": "X[0]", "to": 'X["b"]'}]})
+    assert first_replacement(MAP, f"#- moved.tf.json\n{in_json}", "X[0].id") == 'X["b"].id'
+
+
+@pytest.mark.parametrize(
+    ("environments", "key"), [(['["a", "b"]'], '"b"'), (['["a", "b"]', '["b", "a"]'], "var.zones[0]")]
+)
+def test_the_list_stays_if_one_environment_agrees(splat_ls, environments, key):
+    files = {f"{number}.tfvars": f"zones = {zones}\n" for number, zones in enumerate(environments)}
+    splat_ls.write({"main.tf": module(LIST, moves("b"), "X[0].id"), **files})
+    assert f"use `{ADDRESS}[{key}].id`" in splat_ls("check --format concise").out
+
+
+@pytest.mark.parametrize(("for_each", "value"), [("{ a = 1 }", "X[0].id"), ('toset(["a", "b"])', "X.*.id[0]")])
+def test_a_move_that_confirms_an_unsafe_fix_keeps_it_automatic(for_each, value):
+    assert menu(for_each, "", value)[0].startswith("unsafe ")
+    assert menu(for_each, moves("a"), value)[0] == 'unsafe X["a"].id'
+
+
+@pytest.mark.parametrize(
+    ("value", "with_loop"),
+    [
+        ("X[*].id", LOOP),
+        ("X.*.id", LOOP),
+        ("[X[*].id]", LOOP),
+        ('"IDs: ${X[*].id}"', f'join(", ", {LOOP})'),
+        ('"IDs: ${X.id}"', f'join(", ", {LOOP})'),
+        ('join(",", X.id)', LOOP),
+        ("X.input.nics.ip", "flatten([for k in var.zones : X[k].input.nics[*].ip])"),
+    ],
+)
+def test_a_move_puts_the_old_order_first(value, with_loop):
+    assert first_replacement(LIST, moves("b"), value) == with_loop
+    assert "values(X)" in first_replacement(LIST, "", value)
+
+
+@pytest.mark.parametrize(
+    ("other", "first"),
+    [
+        ("keys(X)", VALUES),
+        ("values(X)[*].input", VALUES),
+        ("[for o in X : o.input]", VALUES),
+        ("keys(local.all)", VALUES),
+        ("{ for k, o in X : k => o.input }", LOOP),
+        ("length(keys(X))", LOOP),
+        ("toset(values(X)[*].input)", LOOP),
+        ("[for k in var.zones : X[k].input]", LOOP),
+        ('keys(X["b"].input)', LOOP),
+    ],
+)
+def test_values_stays_first_beside_a_list_that_is_sorted_by_key(other, first):
+    other_blocks = moves("b") + f'locals {{ all = X }}\noutput "other" {{ value = {other} }}\n'
+    assert first_replacement(LIST, other_blocks, "X[*].id") == first
+
+
+@pytest.mark.parametrize("value", ["toset(X[*].id)", "zipmap(keys(X), X[*].id)"])
+@pytest.mark.parametrize("for_each", [LIST, MAP])
+def test_values_will_do_where_the_order_is_ignored(for_each, value):
+    assert menu(for_each, moves("b a"), value)[0] == f"unsafe {VALUES}"
+
+
+@pytest.mark.parametrize("value", ["X[*].id", "[X[*].id]", '"IDs: ${X[*].id}"', 'join(",", X.id)', "X.input.nics.ip"])
+@pytest.mark.parametrize(("for_each", "keys"), [(MAP, "b a"), ("{ a = 1, b = 2 }", "b"), ('toset(["a", "b"])', "b a")])
+def test_only_the_author_applies_another_order(for_each, keys, value):
+    lists = [entry for entry in menu(for_each, moves(keys), value) if "values(X)" in entry or "[for " in entry]
+    assert lists
+    for entry in lists:
+        assert entry.startswith("manual ")
+        assert entry.endswith("(sorted by key)")
+
+
+@pytest.mark.parametrize(("for_each", "keys"), [(MAP, "a b"), (MAP, "b"), ('toset(["b", "a"])', "a b")])
+def test_values_is_automatic_if_the_moves_show_no_other_order(for_each, keys):
+    assert menu(for_each, moves(keys), "X[*].id")[0] == f"unsafe {VALUES}"
+
+
+@pytest.mark.parametrize(
+    ("keys", "first"),
+    [
+        ("c b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
+        ("c _ b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
+        ("b a", 'manual [for k in ["c", "b", "a"] : X[k].id]'),
+        ("b c a", f"manual {VALUES} (sorted by key)"),
+    ],
+    ids=["same", "dropped", "inserted", "swapped"],
+)
+def test_a_literal_list_only_keeps_the_order_if_the_moves_agree(keys, first):
+    assert menu('toset(["c", "b", "a"])', moves(keys), "X[*].id")[0] == first
+
+
+def test_a_default_does_not_contradict_the_moves():
+    assert menu(DEFAULT, moves("b a"), "X[*].id")[0] == "update [for k in var.usual : X[k].id] (keeps the order)"
+
+
+def test_an_update_leaves_a_loop_whose_old_order_is_lost():
+    text = module('toset(["a", "b"])', moves("b a") + 'output "a" { value = [for i, o in X : i] }\n', "X[0].id")
+    update = broken_references(module_of(text), ADDRESS, tests={})
+    assert (update.fixed, update.total) == (1, 2)
+    assert apply_edits(text, update.edits["main.tf"]) == text.replace("[0].id", '["b"].id')
+
+
+NODES = '{ for i in range(var.size) : "node-${i}" => i }'
+
+
+@pytest.mark.parametrize(
+    ("for_each", "value", "repair"),
+    [
+        (NODES, "X[count.index].id", 'X["node-${count.index}"].id'),
+        (NODES, "toset([X[count.index].id])", 'X["node-${count.index}"].id'),
+        (NODES, "[for i in range(2) : X[i].id]", 'X["node-${i}"].id'),
+        (NODES, "X[count.index % 2].id", '[for i in range(var.size) : X["node-${i}"]][count.index % 2].id'),
+        ('{ for i, o in var.hosts : "web-${i + 1}" => o }', "X[count.index].id", 'X["web-${count.index + 1}"].id'),
+        (
+            '{ for i in range(1, var.size) : "node-${i}" => i }',
+            "X[count.index].id",
+            '[for i in range(1, var.size) : X["node-${i}"]][count.index].id',
+        ),
+        (
+            '{ for i, o in var.hosts : "${o.name}-${i}" => o }',
+            "X[count.index].id",
+            '[for i, o in var.hosts : X["${o.name}-${i}"]][count.index].id',
+        ),
+        (
+            '{ for i, o in var.hosts : "web-${i}" => o if o.on }',
+            "X[count.index].id",
+            '[for i, o in var.hosts : X["web-${i}"] if o.on][count.index].id',
+        ),
+    ],
+)
+def test_a_position_among_built_keys(for_each, value, repair):
+    assert menu(for_each, "", value)[0] == f"update {repair}"
+
+
+def test_a_position_in_a_list_that_the_moves_contradict_is_left_to_the_author():
+    assert menu('toset(["c", "b"])', moves("b"), "X[count.index].id") == ['manual X[["c", "b"][count.index]].id']
+    assert menu('toset(["c", "b"])', moves("b c"), "X[count.index].id") == [
+        "manual values(X)[count.index].id (sorted by key)"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "advice"),
+    [
+        ('["b"]', '["c"]', 'X["c"].id'),
+        ("[0]", "[1]", None),
+        ("x[0]", "y[0]", None),
+        ('x["b"]', 'y["b"]', None),
+        ("moved", "removed", None),
+    ],
+)
+def test_editing_a_move_updates_the_repair(tmp_path, old, new, advice):
+    editor = Editor(tmp_path)
+    main = editor.open("main.tf", module(MAP, "", "X[0].id"))
+    message = f"`{ADDRESS}` uses `for_each`, so it has no `[0]`"
+    assert [finding["message"] for finding in main.findings] == [message]
+    move = editor.open("moved.tf", spelled_out(moves("b")))
+    assert [finding["message"] for finding in main.findings] == [spelled_out(f'{message}: use `X["b"].id`')]
+
+    start = move.text.index(old)
+    move.edit((start, start + len(old), new))
+    expected = spelled_out(f"{message}: use `{advice}`") if advice else message
+    assert [finding["message"] for finding in main.findings] == [expected]
+
+
+def test_a_new_list_of_keys_changes_the_repair_in_an_open_file(tmp_path):
+    editor = Editor(tmp_path)
+    main = editor.open("main.tf", module(LIST, moves("b"), "X[*].id"))
+    other = editor.open("other.tf", spelled_out('output "names" { value = keys(X["b"]) }\n'))
+    assert "[for k in var.zones" in main.findings[0]["message"]
+    other.replace('["b"]', "")
+    assert "values(" in main.findings[0]["message"]
