@@ -175,13 +175,19 @@ def _may_miss_findings(file: str, linter: Linter) -> bool:
 
 
 def _depends_on_an_error(file: str, linter: Linter) -> bool:
-    """Returns whether the run had an error in a file's module, or in a module that it calls.
+    """Returns whether the run had an error in a file's module, in a module that it calls, or at a whole folder.
 
     Some types may then be unknown, so findings can be missing.
     """
-    failed = {module_folder(error.path) for error in linter.problems.errors if error.path}
-    if not failed:
+    paths = {error.path for error in linter.problems.errors if error.path}
+    if not paths:
         return False
+    # A folder that can't be opened counts for every file, because the folder's content is unknown.
+    # For example, the folder may hold a module's caller, its child or its environments.
+    # `isfile` is also false for the paths inside such a folder.
+    if not all(map(os.path.isfile, paths)):
+        return True
+    failed = set(map(module_folder, paths))
     module = module_folder(file)
     return module in failed or not failed.isdisjoint(descendants(linter.workspace, module))
 
