@@ -39,9 +39,12 @@ def check_names(
     """
     name_rules = [rule for rule in rules if isinstance(rule, NameRule) and rule.is_on(settings)]
     blocks = [section.block for section in starts if section.block]
+    file_crash: Unchecked | None = None
+    block_crash: Unchecked | None = None
     try:
         wanted = {block for rule in name_rules for block in rule.blocks_to_check(blocks, module)}
-    except Exception:  # noqa: BLE001 (The loop below meets the crash again, and reports it at its block.)
+    except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the file's findings.)
+        file_crash = Unchecked.after_crash(0, error)
         wanted = set(blocks)
     found: list[PlacedFinding] = []
     for section, start in starts.items():
@@ -51,8 +54,11 @@ def check_names(
         try:
             found += [(start, finding) for finding in name_findings(section.block, module, name_rules, settings)]
         except Exception as error:  # noqa: BLE001 (A bug of ours mustn't cost the other blocks.)
-            if not any(earlier.crash for earlier in unchecked):
-                unchecked.append(Unchecked.after_crash(start + section.block.start, error))
+            block_crash = block_crash or Unchecked.after_crash(start + section.block.start, error)
+    # Prefer the crash in a block, because that's often the same bug, and has a better location.
+    crash = block_crash or file_crash
+    if crash and not any(earlier.crash for earlier in unchecked):
+        unchecked.append(crash)
     return found
 
 

@@ -76,3 +76,15 @@ def test_a_crash_outside_of_the_checker_leaves_no_stale_findings(tmp_path):
     assert "main.tf isn't checked because of an internal error" in editor.messages[0]
     file.replace(bad, good)
     assert file.codes == ["legacy-splat"]
+
+
+def test_a_crash_in_the_choice_of_blocks_is_shown_once(tmp_path, monkeypatch):
+    def crash(*_arguments):
+        raise OverflowError
+
+    monkeypatch.setattr("splat_ls.typecheck.rules.unknown_name.UnknownName.blocks_to_check", crash)
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", "terraform {}\nlocals { a = var.gone }\n")
+    file.replace("gone", "lost")
+    assert file.codes == ["unknown-name"]
+    assert editor.messages == [f"splat-ls: {tmp_path / 'main.tf'}:1: {REASON}"]
