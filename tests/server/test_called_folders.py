@@ -4,11 +4,16 @@ import subprocess
 
 import pytest
 
+from splat_ls.base.cancellation import CheckInterrupted
 from tests.support.editor import Editor
 from tests.support.folders import write
 
 CALL = 'module "net" { source = "./net" }\n'
 CHILD = 'output "id" { value = aws_subnet.old.id }\n'
+
+
+def interrupt():
+    raise CheckInterrupted
 
 
 def test_the_first_diagnostics_have_the_name(tmp_path):
@@ -18,8 +23,12 @@ def test_the_first_diagnostics_have_the_name(tmp_path):
     assert editor.published == ["net/main.tf"]
 
 
+@pytest.mark.parametrize("is_interrupted", [False, True])
 @pytest.mark.parametrize("has_repository", [True, False])
-def test_the_other_findings_do_not_wait_for_a_long_search(tmp_path, has_repository):
+def test_the_other_findings_do_not_wait_for_a_long_search(tmp_path, monkeypatch, has_repository, is_interrupted):
+    if is_interrupted:
+        # Interrupt the search after each folder, as on a machine that's busy.
+        monkeypatch.setattr("splat_ls.workspace.call_graph.checkpoint", interrupt)
     if has_repository:
         subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
     others = {f"other{number}/main.tf": "" for number in range(150)}
