@@ -21,7 +21,6 @@ const ADDRESS = "http://localhost/";
 const HOSTS = 'locals {\n  hosts = [{ id = "i-1" }]\n  ids   = local.hosts.*.id\n}';
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
-const RESTORE = "Restore what you last typed";
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
 /** For the tests that don't need Python, which takes seconds to start. */
 const NO_SERVER = { files: { "snapshot.bin": (route) => route.abort() } };
@@ -80,12 +79,44 @@ async function pickExample(opened, name) {
   await opened.waitForFunction((text) => document.querySelector(".cm-content").innerText !== text, oldText);
 }
 
-/** Picks the last typed text from the menu, and waits until the editor shows `text`. */
-async function restore(opened, text) {
+const typedEntriesOf = (opened) => opened.getByRole("group", { name: "Restore what you typed" }).getByRole("button");
+
+/** Picks a typed text from the menu, by default the newest one. Waits until the editor shows `text`. */
+async function restore(opened, text, index = 0) {
   await buttonOf(opened, "Examples").click();
-  assert.ok(await buttonOf(opened, RESTORE).isVisible(), "The menu doesn't offer the typed text.");
-  await buttonOf(opened, RESTORE).click();
+  await typedEntriesOf(opened).nth(index).click({ timeout: 5000 });
   await waitForText(opened, text);
+}
+
+/** Returns the lines that the menu shows for each typed text. */
+async function typedLabels(opened) {
+  await buttonOf(opened, "Examples").click();
+  const labels = await typedEntriesOf(opened).allInnerTexts();
+  await opened.keyboard.press("Escape");
+  return labels.map((label) => label.split("\n"));
+}
+
+/** Checks that the menu offers exactly `texts`, by restoring each. */
+async function checkTypedTexts(opened, texts) {
+  const labels = await typedLabels(opened);
+  assert.equal(labels.length, texts.length, JSON.stringify(labels));
+  for (const [index, text] of texts.entries()) {
+    await restore(opened, text, index);
+  }
+}
+
+/** Pastes `text` over the selection. One Undo takes back exactly one paste. */
+async function paste(opened, text) {
+  await editorOf(opened).evaluate((editor, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", pasted);
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  }, text);
+}
+
+async function append(opened, text) {
+  await editorOf(opened).press("ControlOrMeta+End");
+  await paste(opened, text);
 }
 
 /** Types `text` over an example, and goes Back. Then picks another example, which removes `text` from the history. */
@@ -532,11 +563,7 @@ test("a text that's too large for a link gets a notice, and survives a reload", 
   const own = await openOwnPage(context, "", NO_SERVER);
   const comments = randomBytes(1_700_000).toString("base64").replace(/.{1,100}/g, "# $&\n");
   await editorOf(own).press("ControlOrMeta+A");
-  await editorOf(own).evaluate((editor, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
-  }, `${comments}last = 1`);
+  await paste(own, `${comments}last = 1`);
   await own.getByText("This text is too large for a link.").waitFor();
   await own.reload();
   await editorOf(own).press("ControlOrMeta+End");
@@ -585,7 +612,7 @@ test("the menu closes when Tab leaves its last entry, and the focus moves on", a
   const own = await openOwnPage(context, "", NO_SERVER);
   await setText(own, HOSTS);
   await buttonOf(own, "Examples").press("Enter");
-  for (const label of await own.locator("#examples button:visible").allTextContents()) {
+  for (const label of await own.locator("#examples button:visible").allInnerTexts()) {
     await own.keyboard.press("Tab");
     assert.equal(await own.locator(":focus").innerText(), label);
   }
@@ -669,7 +696,7 @@ test("the menu offers typed text that Undo has brought back", async (context) =>
     await buttonOf(own, "Undo").click();
   }
   await pickExample(own, "Find a typo");
-  await restore(own, HOSTS);
+  await checkTypedTexts(own, ["z", HOSTS]);
 });
 
 test("the menu keeps the typed text when Undo goes back to an example", async (context) => {
@@ -680,6 +707,178 @@ test("the menu keeps the typed text when Undo goes back to an example", async (c
   await buttonOf(own, "Undo").click();
   await waitForText(own, TYPO_EXAMPLE);
   await restore(own, `${TYPO_EXAMPLE} # mine`);
+});
+
+test("pasted code is still offered after Back and a space in another example, also after a reload", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await waitForText(own, FIRST_EXAMPLE);
+  await typeAndDropFromHistory(own, HOSTS);
+  await editorOf(own).press("ControlOrMeta+End");
+  await own.keyboard.press("Space");
+  await own.reload();
+  await checkTypedTexts(own, [`${TYPO_EXAMPLE} `, HOSTS]);
+});
+
+test("the menu offers one text for each of the last five starts from an example or a link", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  for (const name of ["a", "b", "c"]) {
+    await pickExample(own, "Find a typo");
+    await editorOf(own).press("ControlOrMeta+End");
+    await own.keyboard.type(` # ${name}`);
+    await own.goto(ADDRESS + linkTo(`${name} = 1`));
+    await waitForText(own, `${name} = 1`);
+    await append(own, "2");
+  }
+  await checkTypedTexts(own, ["c = 12", `${TYPO_EXAMPLE} # c`, "b = 12", `${TYPO_EXAMPLE} # b`, "a = 12"]);
+});
+
+for (const [route, comeBack] of Object.entries({
+  "the menu": (own) => restore(own, HOSTS, 1),
+  Back: (own) => own.goBack(),
+  "Back and a reload": (own) => own.goBack().then(() => own.reload()),
+  Undo: (own) => buttonOf(own, "Undo").dblclick(),
+})) {
+  test(`typing continues a text that ${route} led back to, and moves it to the top`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await setText(own, HOSTS);
+    await pickExample(own, "Find a typo");
+    await append(own, " # mine");
+    await comeBack(own);
+    await waitForText(own, HOSTS);
+    await append(own, " # more");
+    await checkTypedTexts(own, [`${HOSTS} # more`, `${TYPO_EXAMPLE} # mine`]);
+  });
+}
+
+test("pasting over all of a typed text keeps that text, and the same text is offered once", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  for (const text of ["a = 1", HOSTS, "a = 1"]) {
+    await editorOf(own).press("ControlOrMeta+A");
+    await paste(own, text);
+  }
+  await checkTypedTexts(own, ["a = 1", HOSTS]);
+});
+
+test("typing that passes through an earlier text keeps that text", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, "a = 1");
+  await setText(own, "a = ");
+  await own.keyboard.type("12");
+  await checkTypedTexts(own, ["a = 12", "a = 1"]);
+});
+
+test("Undo and Redo change no typed text, also across examples", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await append(own, "2");
+  await append(own, "3");
+  await pickExample(own, "Find a typo");
+  await append(own, " # b");
+  await append(own, "c");
+  const labels = await typedLabels(own);
+  for (const button of [...Array(5).fill("Undo"), ...Array(4).fill("Redo")]) {
+    await buttonOf(own, button).click();
+    assert.deepEqual(await typedLabels(own), labels);
+  }
+  await checkTypedTexts(own, [`${TYPO_EXAMPLE} # bc`, "a = 123"]);
+});
+
+for (const [outcome, pastes, texts] of [
+  ["keeps the text that was undone back to a link", ["2"], ["a = 1!", "a = 12"]],
+  ["keeps the undone lines", ["2", `\n${HOSTS}`], ["a = 12!", `a = 12\n${HOSTS}`]],
+  ["adds no entry for one undone word", ["2", " typo"], ["a = 12!"]],
+]) {
+  test(`typing after Undo ${outcome}`, async (context) => {
+    const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+    for (const text of pastes) {
+      await append(own, text);
+    }
+    await buttonOf(own, "Undo").click();
+    await append(own, "!");
+    await checkTypedTexts(own, texts);
+  });
+}
+
+test("much undoing and typing in one text doesn't push out the others", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await pickExample(own, "Find a typo");
+  for (const digit of "123456") {
+    await append(own, digit);
+    await append(own, " # two words");
+    await buttonOf(own, "Undo").click();
+  }
+  await checkTypedTexts(own, [`${TYPO_EXAMPLE}123456 # two words`, `${TYPO_EXAMPLE}12345 # two words`, HOSTS]);
+});
+
+for (const [edit, key, texts] of [
+  ["deleted", "Delete", [HOSTS]],
+  ["typed over", "z", [HOSTS, "locals {z"]],
+]) {
+  test(`the menu offers lines that were ${edit}, once Undo has brought them back`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await setText(own, HOSTS);
+    for (const press of ["ControlOrMeta+Home", "End", "ControlOrMeta+Shift+End", key, "ControlOrMeta+Z"]) {
+      await own.keyboard.press(press);
+    }
+    await checkTypedTexts(own, texts);
+  });
+}
+
+test("an entry names its example, and shows the lines that set it apart", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await append(own, " # mine");
+  await pickExample(own, "Get all ids");
+  await editorOf(own).press("ControlOrMeta+Home");
+  await own.keyboard.press("End");
+  await own.keyboard.type(" Really?");
+  await pickExample(own, "Get all ids");
+  await editorOf(own).press("ControlOrMeta+Home");
+  await own.keyboard.press("ControlOrMeta+Shift+K");
+  await setText(own, 'locals {\n  region = "eu"\n  title  = "<b>"\n  size   = 1\n}');
+  await setText(own, 'locals {\n  region = "eu"\n  title  = "<b>"\n  size   = 2\n}');
+  assert.deepEqual(await typedLabels(own), [
+    ["Your code, 5 lines", "size = 2", 'region = "eu"'],
+    ["Your code, 5 lines", "size = 1", 'region = "eu"'],
+    ["Get all ids, edited", "# A splat gets an attribute of every element of a list."],
+    ["Get all ids, edited", "…ement of a list. Really?"],
+    ["Get all ids, edited", "} # mine"],
+  ]);
+  assert.match(await own.locator("#examples del").textContent(), /^# A splat/);
+});
+
+test("an entry still names a short example if most of its lines are edited", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, TYPO_EXAMPLE.replace("nmae", "name").replace("web", "app"));
+  const [[title]] = await typedLabels(own);
+  assert.equal(title, "Find a typo, edited");
+});
+
+test("the text that version 0.20.0 kept is still offered", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await own.evaluate((text) => sessionStorage.setItem("splat-ls typed text", text), HOSTS);
+  await own.reload();
+  await append(own, " # mine");
+  await own.reload();
+  await checkTypedTexts(own, [`${FIRST_EXAMPLE} # mine`, HOSTS]);
+});
+
+test("a text that doesn't fit in the storage doesn't cost the earlier ones after a reload", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await own.evaluate(fillStorage);
+  await setText(own, "a = 1");
+  await checkTypedTexts(own, ["a = 1", HOSTS]);
+  await own.reload();
+  await checkTypedTexts(own, [HOSTS]);
+});
+
+test("on a phone, a long line doesn't widen the menu beyond the screen", async (context) => {
+  const phone = await openOwnPage(context, "", { ...NO_SERVER, device: PHONE });
+  await setText(phone, `name = "${"long".repeat(50)}"`);
+  await buttonOf(phone, "Examples").tap();
+  const { x, width, height } = await typedEntriesOf(phone).boundingBox({ timeout: 5000 });
+  assert.ok(x >= 0 && x + width <= PHONE.viewport.width, "The entry is wider than the screen.");
+  assert.ok(height < 60, "The line wraps.");
 });
 
 test("restored text can be edited, and Undo and Back lead to the text that it replaced", async (context) => {
@@ -734,12 +933,12 @@ for (const [problem, breakBrowser] of Object.entries({
   "the storage is full": fillStorage,
   "the browser has no Navigation API": () => delete globalThis.navigation,
 })) {
-  test(`the menu offers the last typed text if ${problem}`, async (context) => {
+  test(`the menu offers the typed texts if ${problem}`, async (context) => {
     const own = await openOwnPage(context, "", NO_SERVER);
-    await setText(own, "older = 1");
     await own.evaluate(breakBrowser);
+    await setText(own, "older = 1");
     await typeAndDropFromHistory(own, HOSTS);
-    await restore(own, HOSTS);
+    await checkTypedTexts(own, [HOSTS, "older = 1"]);
   });
 }
 
@@ -751,7 +950,7 @@ test("each tab offers its own typed text, and none before typing", async (contex
   const second = await openPage(linkTo("b = 1"), { ...NO_SERVER, profile });
   await pickExample(second, "Find a typo");
   await buttonOf(second, "Examples").click();
-  assert.ok(await buttonOf(second, RESTORE).isHidden());
+  assert.ok(await second.getByText("Restore what you typed").isHidden());
   await second.keyboard.press("Escape");
   await setText(second, "c = 1");
   await pickExample(first, "Find a typo");
@@ -763,7 +962,7 @@ test("on a phone, the typed text is offered without scrolling", async (context) 
   await waitForText(phone, FIRST_EXAMPLE);
   await typeAndDropFromHistory(phone, HOSTS);
   await buttonOf(phone, "Examples").tap();
-  const { x, y, width, height } = await buttonOf(phone, RESTORE).boundingBox({ timeout: 5000 });
+  const { x, y, width, height } = await typedEntriesOf(phone).boundingBox({ timeout: 5000 });
   await phone.touchscreen.tap(x + width / 2, y + height / 2);
   await waitForText(phone, HOSTS);
 });

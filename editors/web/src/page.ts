@@ -5,12 +5,8 @@ import { EditorView, type ViewUpdate } from "@codemirror/view";
 import { createEditor, withOwnUndoHistory } from "./editor";
 import { panel } from "./panel";
 import { SavedText } from "./savedText";
-import { TypedText } from "./typedText";
-
-interface Example {
-  name: string;
-  text: string;
-}
+import { type Example, typedLabel } from "./typedLabel";
+import { TypedTexts } from "./typedTexts";
 
 /** The build puts them in. The first one is shown at the start. */
 declare const EXAMPLES: [Example, ...Example[]];
@@ -22,7 +18,7 @@ const copy = find("#copy");
 const notCopied = find("#not-copied");
 const linkField = find("#not-copied input") as HTMLInputElement;
 const menu = find("#examples");
-const restoreButton = find("#restore");
+const typedGroup = find("#typed");
 const undoButton = find("#undo") as HTMLButtonElement;
 const redoButton = find("#redo") as HTMLButtonElement;
 
@@ -32,7 +28,7 @@ const saved = await SavedText.open({
   onNotice: (message) => (notice.textContent = message),
   onNavigation: (text) => withOwnUndoHistory(view, () => show(text)),
 });
-const typed = new TypedText();
+const typed = new TypedTexts();
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
   panel(find("aside"), find("#here"), find("#all")),
@@ -134,11 +130,26 @@ for (const { name, text } of EXAMPLES) {
   menu.append(button);
 }
 
-menu.addEventListener("beforetoggle", () => (restoreButton.hidden = typed.text === undefined));
+menu.addEventListener("beforetoggle", ({ newState }) => {
+  if (newState === "open") {
+    listTypedTexts();
+  }
+});
 
-restoreButton.addEventListener("click", async () => {
+function listTypedTexts(): void {
+  const { texts } = typed;
+  const buttons = texts.map((text) => {
+    const button = document.createElement("button");
+    button.append(...typedLabel(text, texts, EXAMPLES));
+    button.addEventListener("click", () => restore(text));
+    return button;
+  });
+  typedGroup.replaceChildren(find("#typed legend"), ...buttons);
+  typedGroup.hidden = texts.length === 0;
+}
+
+async function restore(text: string): Promise<void> {
   menu.hidePopover();
-  const text = typed.text!;
   // Add the entry at the end of the history, because a new entry drops the texts that Forward leads to.
   if (text !== saved.text) {
     await saved.goToLastEntry();
@@ -147,7 +158,7 @@ restoreButton.addEventListener("click", async () => {
   if (text !== saved.text) {
     await showInNewEntry(text);
   }
-});
+}
 
 async function showInNewEntry(text: string): Promise<void> {
   view.contentDOM.blur(); // The cursor only goes to the text's finding if the editor has no focus.

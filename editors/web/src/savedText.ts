@@ -11,7 +11,7 @@
  */
 
 import { linkTo, textIn } from "./link";
-import { readStored, writeStored } from "./tabStorage";
+import { readStored, removeStored, writeStored } from "./tabStorage";
 
 /** Browsers drop a long address. For example, a reload in Chromium loses an address of over 2 MB. */
 const MAX_LINK_LENGTH = 1_000_000;
@@ -61,7 +61,9 @@ export class SavedText {
   /** Saves an edited text: as a draft at once, and as a link after a pause. */
   update(text: string): void {
     this.#entry = { ...this.#entry, text };
-    writeStored(this.#entry.id, text);
+    if (!writeStored(this.#entry.id, text)) {
+      removeStored(this.#entry.id); // The older draft would win over the newer link.
+    }
     this.#options.onNotice(damageNotice(this.#entry));
     this.#saveLinkSoon();
   }

@@ -4,15 +4,19 @@ export function readStored(key: string): string | undefined {
   return tabStorage()?.getItem(key) ?? undefined;
 }
 
-/** The caller needs a second copy of `text`, because the storage can be full or blocked. */
-export function writeStored(key: string, text: string): void {
+/** Returns false if the storage is full or blocked. An older text under `key` then stays. */
+export function writeStored(key: string, text: string): boolean {
   const storage = tabStorage();
   try {
     storage?.setItem(key, text);
+    return storage !== undefined;
   } catch {
-    // The storage is full. Remove the older text, because that text would win over the caller's newer copy.
-    storage?.removeItem(key);
+    return false;
   }
+}
+
+export function removeStored(key: string): void {
+  tabStorage()?.removeItem(key);
 }
 
 /** Returns undefined if the user has blocked site data. */
