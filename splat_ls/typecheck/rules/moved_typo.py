@@ -56,10 +56,10 @@ class MovedTypo(NameRule):
         }
 
     The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
-    It only notices a missing key if `from` has a key. Otherwise, the whole block may be meant.
+    It can't see a missing key if `from` has none either.
 
-    Don't edit a move that was ever applied, because the object is already at its target. Add a second `moved` block
-    from that target to the right one. That also works if the first move hasn't been applied.
+    If such a move was ever applied, editing it destroys the object. Add a second `moved` block from the old target to
+    the right one.
 
     In `module.net.aws_vpc.this`, only `module.net` is checked. The rule only reports obvious mistakes, because old
     `moved` blocks often stay after their target is gone. So you still have to read the plan.
