@@ -222,6 +222,19 @@ test("a finding is explained, and a click applies a fix", async () => {
   await page.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
+test("a repair follows a `moved` block", async (context) => {
+  const text = `resource "terraform_data" "web" { for_each = toset(["blue", "green"]) }
+output "first" { value = terraform_data.web[0].id }
+moved {
+  from = terraform_data.web[0]
+  to   = terraform_data.web["green"]
+}`;
+  const opened = await openOwnPage(context, linkTo(text));
+  await opened.getByRole("button", { name: 'terraform_data.web["green"].id' }).first().click();
+  await opened.locator(".cm-line", { hasText: 'value = terraform_data.web["green"].id' }).waitFor();
+  await opened.locator("#all", { hasText: "No findings" }).waitFor();
+});
+
 test("an example, a fix and Undo get no verdict until the check has finished", async (context) => {
   const own = await openOwnPage(context, "");
   await own.locator("#all", { hasText: "No findings" }).waitFor();

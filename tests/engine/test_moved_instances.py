@@ -104,3 +104,13 @@ def test_a_second_move_keeps_the_object(tmp_path, old_repetition, old_target, re
     repaired = impossible + spelled_out(moved(old_target, target))
     assert codes(repaired) == []
     assert planned_actions(tmp_path, repaired) == {"no-op"}
+
+
+@pytest.mark.parametrize("old_block", [BLOCK % "count = 1", BLOCK % 'for_each = toset(["a"])'], ids=["index", "key"])
+def test_a_swapped_move_keeps_the_object_of_a_block_that_has_changed_back(tmp_path, old_block):
+    write(tmp_path, {"main.tf": old_block})
+    outputs(tmp_path)
+    counted = BLOCK % "count = 1"
+    (finding,) = check(spelled_out(counted + moved("X[0]", 'X["a"]')))
+    assert finding.message.endswith("swap `from` and `to`")
+    assert planned_actions(tmp_path, spelled_out(counted + moved('X["a"]', "X[0]"))) == {"no-op"}

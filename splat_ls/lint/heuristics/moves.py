@@ -29,7 +29,7 @@ class Moves(Record):
     contradicts_list: bool = False
     """Whether the literal list in `for_each` has the moved keys in another order than `count` did."""
     is_shifted_in_list: bool = False
-    """Whether the literal list in `for_each` has a key behind its old index, as after an insertion."""
+    """Whether the literal list in `for_each` has a key at a later position than its old index."""
     disputed_indexes: frozenset[int] = frozenset()
     """The indexes at which the list in `for_each` doesn't have the key of the old instance."""
 

@@ -30,6 +30,8 @@ def _replaces(override: Block, placed: PlacedAttribute) -> bool:
     nested = placed.blocks[1]
     # `lifecycle` is merged argument by argument. Any other nested block is replaced as a whole.
     if nested.type == "lifecycle":
+        if name == "replace_triggered_by":
+            return False  # Both engines ignore that argument in an override file.
         return any(lifecycle.attribute(name) for lifecycle in nested_blocks(override, "lifecycle"))
     return generated_type(nested) in _nested_types(override)
 

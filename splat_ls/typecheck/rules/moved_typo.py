@@ -38,8 +38,6 @@ _Parts: TypeAlias = tuple[object, ...]
 _NO_KEY: Final = ()
 """Stands for a missing key in `_Parts`. To the engines, `x` is another instance than `x[0]`."""
 
-_KEEP_APPLIED_MOVE: Final = "If this move was ever applied, keep it and add a second `moved` block"
-
 
 class MovedTypo(NameRule):
     """Misspelled or impossible target of a `moved` block.
@@ -58,7 +56,7 @@ class MovedTypo(NameRule):
     The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
     It can't see a missing key if `from` has none either.
 
-    If such a move was ever applied, editing it destroys the object. Add a second `moved` block from the old target to
+    Editing such a move after it was applied can destroy the object. Add a second `moved` block from the old target to
     the right one.
 
     In `module.net.aws_vpc.this`, only `module.net` is checked. The rule only reports obvious mistakes, because old
@@ -107,9 +105,7 @@ moved {
                 yield from _check_name(placed, address, module)
             elif declared and (reason := _why_impossible(declared, steps, move=block)):
                 if not _is_moved_on(placed, module):
-                    # Advise a second block, because the state may already have the object at the impossible target.
-                    # For example, changing an applied `to = x[0]` to `x["a"]` would still destroy `x[0]`.
-                    message = f"`{address}` {reason}, or a plan destroys the object. {_KEEP_APPLIED_MOVE}"
+                    message = f"`{address}` {reason}{_consequence(declared, steps, move=block)}"
                     yield NameViolation(placed.span(target), message, placed.start, origin=address)
             elif declared and steps and isinstance(steps[0], IndexStep):
                 yield from _check_key(placed, declared, steps[0].key, module)
@@ -151,8 +147,20 @@ def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> s
         case (IndexStep() | LegacyIndexStep() as step, *rest) if is_single:
             # A move from `x` to `x[0]` destroys nothing here, because the engines refuse it while `x` exists.
             noun = "key" if step_name(step) else "index"
-            return None if _only_adds_key(move, block, rest) else f"must have no {noun}"
+            return None if _only_adds_key(move, block, rest) else f"takes no {noun}"
     return None
+
+
+def _consequence(block: Declaration, steps: Sequence[Step], move: Block) -> str:
+    """Returns the end of the message about an impossible target. `steps` follow the block's name in `to`."""
+    source, old_steps = split_address(move.expression("from"))
+    if source == block.address and steps and old_steps and _why_impossible(block, old_steps, move) is None:
+        # No second block helps if the block has changed back, because the engines refuse a move from a live instance.
+        # An example is a move from `x[0]` to `x["a"]`, if `x` has `count` again.
+        return ". If you've changed the block back, swap `from` and `to`"
+    # Advise a second block, because the state may already have the object at the impossible target.
+    # For example, changing an applied `to = x[0]` to `x["a"]` would still destroy `x[0]`.
+    return ", so this move destroys the object. An applied move must stay: add a second `moved` block"
 
 
 def _only_adds_key(move: Block, block: Declaration, rest: Sequence[Step]) -> bool:

@@ -101,6 +101,16 @@ def test_an_index_whose_key_is_in_doubt_gets_no_advice(for_each, other_blocks):
     assert first_replacement(for_each, other_blocks, "X[0].id") is None
 
 
+@pytest.mark.parametrize(
+    ("value", "repaired"),
+    [("X.*.input[0].nics", 'X["b"].input.nics'), ("(X[*].input.nics[*].ip)[0][0]", '(X["b"].input.nics[*].ip)[0]')],
+)
+def test_the_steps_after_the_index_keep_their_meaning(value, repaired):
+    text = module(MAP, moves("b"), value)
+    (finding,) = check(text)
+    assert apply_edits(text, finding.advice.edits) == module(MAP, moves("b"), repaired)
+
+
 def test_a_later_move_renames_the_key():
     assert first_replacement(MAP, moves("a") + moved('X["a"]', 'X["b"]'), "X[0].id") == 'X["b"].id'
 
@@ -205,8 +215,9 @@ def test_a_default_does_not_contradict_the_moves():
     assert menu(DEFAULT, moves("b a"), "X[*].id")[0] == "update [for k in var.usual : X[k].id] (keeps the order)"
 
 
-def test_an_update_leaves_a_loop_whose_old_order_is_lost():
-    text = module('toset(["a", "b"])', moves("b a") + 'output "a" { value = [for i, o in X : i] }\n', "X[0].id")
+@pytest.mark.parametrize("loop", ["[for i, o in X : i]", "[for o in X : o.id]"])
+def test_an_update_leaves_a_loop_whose_old_order_is_lost(loop):
+    text = module('toset(["a", "b"])', moves("b a") + f'output "a" {{ value = {loop} }}\n', "X[0].id")
     update = broken_references(module_of(text), ADDRESS, tests={})
     assert (update.fixed, update.total) == (1, 2)
     assert apply_edits(text, update.edits["main.tf"]) == text.replace("[0].id", '["b"].id')

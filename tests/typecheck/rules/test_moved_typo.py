@@ -227,7 +227,7 @@ def test_a_key_that_a_switch_can_turn_on_is_no_typo():
 NEEDS_KEY = "needs a key"
 NEEDS_INDEX = "needs an index"
 
-SECOND_BLOCK = "If this move was ever applied, keep it and add a second `moved` block"
+SECOND_BLOCK = "An applied move must stay: add a second `moved` block"
 
 
 @pytest.mark.parametrize(
@@ -241,16 +241,29 @@ SECOND_BLOCK = "If this move was ever applied, keep it and add a second `moved` 
         ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
         ("terraform_data.old", 'terraform_data.counted["0"]', f"`terraform_data.counted` {NEEDS_INDEX}"),
         ('terraform_data.old["a\\n"]', "terraform_data.counted", f"`terraform_data.counted` {NEEDS_INDEX}"),
-        ("terraform_data.old", "terraform_data.gateway[0]", "`terraform_data.gateway` must have no index"),
-        ("terraform_data.old[0]", "terraform_data.gateway.0", "`terraform_data.gateway` must have no index"),
-        ("terraform_data.old", 'terraform_data.gateway["a"]', "`terraform_data.gateway` must have no key"),
-        ("aws_vpc.main", "module.single[0].aws_vpc.main", "`module.single` must have no index"),
+        ("terraform_data.old", "terraform_data.gateway[0]", "`terraform_data.gateway` takes no index"),
+        ("terraform_data.old[0]", "terraform_data.gateway.0", "`terraform_data.gateway` takes no index"),
+        ("terraform_data.old", 'terraform_data.gateway["a"]', "`terraform_data.gateway` takes no key"),
+        ("aws_vpc.main", "module.single[0].aws_vpc.main", "`module.single` takes no index"),
     ],
 )
 def test_a_target_that_no_instance_can_have(source, target, reason):
     (finding,) = (found for found in check(BLOCKS + moved(target, source)) if found.code != "legacy-index")
-    assert finding.message == f"{reason}, or a plan destroys the object. {SECOND_BLOCK}"
+    assert finding.message == f"{reason}, so this move destroys the object. {SECOND_BLOCK}"
     assert finding.menu == ()
+
+
+@pytest.mark.parametrize(
+    ("source", "target", "advice"),
+    [
+        ("terraform_data.counted[0]", 'terraform_data.counted["a"]', "swap `from` and `to`"),
+        ('terraform_data.subnet["west"]', "terraform_data.subnet[0]", "swap `from` and `to`"),
+        ("terraform_data.subnet[1]", "terraform_data.subnet[0]", SECOND_BLOCK),
+    ],
+)
+def test_a_block_that_has_changed_back_needs_no_second_move(source, target, advice):
+    (finding,) = check(BLOCKS + moved(target, source))
+    assert finding.message.endswith(advice)
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from tests.support.findings import check, codes
 from tests.support.modules import module_of
 from tests.support.moves import ADDRESS, moves, spelled_out
 from tests.support.terraform import plan_errors, write
+from tests.support.tfvars_findings import findings
 
 MODULE = """
 variable "zones" { default = ["b", "a"] }
@@ -82,6 +83,35 @@ def test_a_splat_only_gets_its_own_finding():
     assert codes(module(KEYS, "", "X[0].input[*].id")) == ["invalid-splat"]
 
 
+@pytest.mark.parametrize(("zones", "has_fix"), [('["b"]', True), ("[]", True), ('["c"]', False)])
+def test_a_key_has_to_exist_in_each_environment(splat_ls, zones, has_fix):
+    environments = {"prod.tfvars": 'zones = ["b", "a"]\n', "dev.tfvars": f"zones = {zones}\n"}
+    splat_ls.write({"main.tf": module(MOVED, "", "X[0]"), **environments})
+    (finding,) = findings(splat_ls)
+    assert (finding["fix"] is not None) is has_fix
+
+
+OVERRIDES = [("X[0]", 'X["a"]', False), ('X["a"]', "X[0]", True)]
+
+
+def with_override(trigger, overriding):
+    override = f'resource "terraform_data" "watcher" {{\n  lifecycle {{ replace_triggered_by = [{overriding}] }}\n}}\n'
+    return {"main.tf": module(KEYS, "", trigger), "override.tf": spelled_out(override)}
+
+
+@pytest.mark.parametrize(("trigger", "overriding", "works"), OVERRIDES)
+def test_the_triggers_of_an_override_do_not_count(splat_ls, trigger, overriding, works):
+    splat_ls.write(with_override(trigger, overriding))
+    assert (findings(splat_ls) == []) is works
+
+
+@pytest.mark.engine
+@pytest.mark.parametrize(("trigger", "overriding", "works"), OVERRIDES)
+def test_the_engine_ignores_the_triggers_of_an_override(tmp_path, trigger, overriding, works):
+    write(tmp_path, with_override(trigger, overriding))
+    assert (plan_errors(tmp_path) == []) is works
+
+
 def plans(folder, text):
     write(folder, {"main.tf": text})
     return not plan_errors(folder)
@@ -91,9 +121,9 @@ def plans(folder, text):
 @pytest.mark.parametrize(("block", "watcher", "trigger"), [case[:3] for case in WRONG] + RIGHT)
 def test_the_engine_agrees_and_takes_every_fix(tmp_path, block, watcher, trigger):
     text = module(block, watcher, trigger)
-    findings = check(text)
-    assert plans(tmp_path, text) == (not findings)
-    for finding in findings:
+    found = check(text)
+    assert plans(tmp_path, text) == (not found)
+    for finding in found:
         for fix in finding.menu:
             assert plans(tmp_path, apply_edits(text, fix.edits)), fix.title
 
