@@ -338,7 +338,7 @@ test("new lines are indented", async () => {
 });
 
 test("each example starts at something that's explained", async () => {
-  const options = await page.locator("#examples button", { hasNotText: RESTORE }).allTextContents();
+  const options = await page.locator("#examples > button").allTextContents();
   assert.ok(options.length > 5);
   for (const label of options) {
     await setText(page, "");
@@ -793,6 +793,16 @@ test("Undo and Redo change no typed text, also across examples", async (context)
     assert.deepEqual(await typedLabels(own), labels);
   }
   await checkTypedTexts(own, [`${TYPO_EXAMPLE} # bc`, "a = 123"]);
+});
+
+test("the menu offers the lines that Undo has brought back after a longer paste", async (context) => {
+  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+  await append(own, "\nb = [2, 3]");
+  await own.keyboard.press("Shift+Home");
+  await paste(own, HOSTS);
+  await buttonOf(own, "Undo").click();
+  await pickExample(own, "Find a typo");
+  await checkTypedTexts(own, ["a = 1\nb = [2, 3]", `a = 1\n${HOSTS}`]);
 });
 
 for (const [outcome, pastes, texts] of [

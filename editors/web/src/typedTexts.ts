@@ -135,10 +135,16 @@ function afterTyping(keptTexts: KeptText[], { session, oldText, text }: Edit): K
 /** Keeps a text that Undo or Redo has brought back, such as lines that were deleted by mistake. */
 function afterRevisit(keptTexts: KeptText[], { session, oldText, text, changes }: Edit): KeptText[] {
   const newest = keptTexts.find((kept) => kept.session === session);
-  if (newest === undefined || text.length <= newest.text.length || keptTexts.some((kept) => kept.text === text)) {
+  if (keptTexts.some((kept) => kept.text === text)) {
     return keptTexts;
   }
-  const extendsNewest = oldText === newest.text && retainedLength(changes) === oldText.length;
+  // A shorter text only counts if it has got back several words, because each step of Undo would add an entry otherwise.
+  // For example, Undo brings back the lines that a longer paste has replaced.
+  const regainsWords = !lacksAtMostOneWord(oldText, text);
+  if (newest !== undefined && text.length <= newest.text.length && (!regainsWords || newest.text.includes(text))) {
+    return keptTexts;
+  }
+  const extendsNewest = oldText === newest?.text && retainedLength(changes) === oldText.length;
   const others = extendsNewest ? keptTexts.filter((kept) => kept !== newest) : keptTexts;
   return [{ session, text }, ...others];
 }
