@@ -108,3 +108,11 @@ def test_a_baseline_still_drops_an_entry_whose_line_is_gone(splat_ls):
     with forbidden(splat_ls.folder / "net"):
         run_splat_ls(UPDATE)
     assert [entry["path"] for entry in entries(splat_ls)] == ["net/main.tf"]
+
+
+def test_a_missing_path_keeps_no_repaired_entry(splat_ls):
+    splat_ls.write({"app/main.tf": WRONG})
+    splat_ls(UPDATE)
+    splat_ls.write({"app/main.tf": WRONG.replace("{}", "{ count = 1 }")})
+    assert splat_ls(f"{UPDATE} app gone.tf").status == 2
+    assert entries(splat_ls) == []

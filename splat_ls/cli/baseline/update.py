@@ -21,7 +21,7 @@ from splat_ls.terraform.index.file_names import is_linted, module_folder
 from splat_ls.terraform.module.module import Module
 from splat_ls.workspace.call_graph import descendants
 from splat_ls.workspace.effective_settings import Overrides
-from splat_ls.workspace.files import VarFile
+from splat_ls.workspace.files import VarFile, is_missing
 from splat_ls.workspace.workspace import Workspace
 
 
@@ -184,8 +184,8 @@ def _depends_on_an_error(file: str, linter: Linter) -> bool:
         return False
     # A folder that can't be opened counts for every file, because the folder's content is unknown.
     # For example, the folder may hold a module's caller, its child or its environments.
-    # `isfile` is also false for the paths inside such a folder.
-    if not all(map(os.path.isfile, paths)):
+    # `isfile` is also false for the paths inside such a folder. A missing path hides nothing.
+    if not all(os.path.isfile(path) or is_missing(path) for path in paths):
         return True
     failed = set(map(module_folder, paths))
     module = module_folder(file)
