@@ -12,6 +12,7 @@ from splat_ls.lint.fixes.fix import Fix, for_update
 from splat_ls.lint.fixes.replace import with_replaced
 from splat_ls.lint.heuristics.key_order import KeyList
 from splat_ls.lint.heuristics.moves import Moves, listed_keys, moves_of, old_key_list
+from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.readers import variable_uses
 from splat_ls.terraform.semantic.references import number_of, whole_block
@@ -57,7 +58,13 @@ def literal_key(context: NodeContext, source: Expression, number: int) -> str | 
     keys = indexable_keys(context, source)
     if key is None and keys and number not in moves.disputed_indexes:
         key = dict(enumerate(listed_keys(keys))).get(number)
-    return None if key is None else string_code(key)
+    block = whole_block(context, source)
+    if key is None or block is None:
+        return None
+    # Write no key that some plan lacks, because validation doesn't notice that in `try` or in a trigger.
+    # For example, a move to `x["eu-a"]` is only meant for prod if dev.tfvars has the zone "us-a".
+    planned_keys = (instances_of(plan, block).names for plan in context.module.all_plans)
+    return string_code(key) if all(key in names for names in planned_keys if names) else None
 
 
 def built_key(keys: KeyList, index: NodeContext) -> str | None:

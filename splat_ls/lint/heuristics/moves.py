@@ -12,6 +12,7 @@ from functools import partial
 from splat_ls.base.record import Record, field, replace
 from splat_ls.hcl.syntax.nodes import step_name
 from splat_ls.lint.heuristics.key_order import KeyList, has_sorted_keys, key_list
+from splat_ls.lint.heuristics.possible_keys import possible_keys
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
@@ -24,6 +25,8 @@ class Moves(Record):
 
     keys: Mapping[int, str] = field(default_factory=dict)
     """The new key of each old index, in the order of the indexes."""
+    has_old_order: bool = False
+    """Whether the block had `count`, and the list in its `for_each` may have several keys to keep in order."""
     contradicts_values: bool = False
     """Whether `values` lists the instances in another order than `count` did."""
     contradicts_list: bool = False
@@ -80,8 +83,11 @@ def _moves_of(module: Module, address: str) -> Moves:
     literal = listed_keys(keys)
     positions = _positions(literal)
     new_positions = [positions[key] for key in in_old_order if key in positions]
+    # One instance has no order. Examples are `toset([var.stage])` and `toset(var.on ? ["this"] : [])`.
+    has_one_key = len(literal) == 1 or len(possible_keys(module, address).names or ()) == 1
     return replace(
         moves,
+        has_old_order=not has_one_key,
         contradicts_list=new_positions != sorted(new_positions),
         is_shifted_in_list=_is_shifted(literal, moved),
         disputed_indexes=_disputed_indexes(module, keys, moved),

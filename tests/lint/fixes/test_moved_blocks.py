@@ -111,6 +111,38 @@ def test_the_steps_after_the_index_keep_their_meaning(value, repaired):
     assert apply_edits(text, finding.advice.edits) == module(MAP, moves("b"), repaired)
 
 
+def test_try_hides_no_moved_key_that_does_not_exist():
+    assert first_replacement('toset(["main"])', moves("this"), "try(X[0].id, null)") == 'X["main"].id'
+
+
+@pytest.mark.parametrize(("tiers", "has_fix"), [("{ prod = 2 }", True), ("{ dev = 2 }", False)])
+def test_try_hides_no_moved_key_that_an_environment_lacks(splat_ls, tiers, has_fix):
+    environments = {"prod.tfvars": "tiers = { prod = 1 }\n", "dev.tfvars": f"tiers = {tiers}\n"}
+    splat_ls.write({"main.tf": module(MAP, moves("prod"), "try(X[0].id, null)"), **environments})
+    output = splat_ls("check --format concise").out
+    assert "wrong-instance-key" in output
+    assert ('["prod"]' in output) is has_fix
+
+
+@pytest.mark.parametrize("for_each", ["toset([tostring(var.size)])", 'toset(var.size > 0 ? ["this"] : [])'])
+@pytest.mark.parametrize("value", ["X[*].id", "[X[*].id]"])
+def test_one_instance_has_no_order_to_keep(for_each, value):
+    assert menu(for_each, moves("this"), value) == menu(for_each, "", value)
+
+
+@pytest.mark.parametrize(
+    ("value", "applicability"),
+    [
+        ("{ for id in X[*].id : id => true }", "unsafe"),
+        ("toset([for id in X[*].id : upper(id)])", "unsafe"),
+        ("{ for i, id in X[*].id : i => id }", "manual"),
+        ('{ for id in X[*].id : "all" => id... }', "manual"),
+    ],
+)
+def test_a_loop_can_discard_the_order(value, applicability):
+    assert menu('toset(["a", "b"])', moves("b a"), value)[0].startswith(f"{applicability} {VALUES}")
+
+
 def test_a_later_move_renames_the_key():
     assert first_replacement(MAP, moves("a") + moved('X["a"]', 'X["b"]'), "X[0].id") == 'X["b"].id'
 
