@@ -13,6 +13,7 @@ from splat_ls.base.record import Record, field, replace
 from splat_ls.hcl.syntax.nodes import step_name
 from splat_ls.lint.heuristics.key_order import KeyList, has_sorted_keys, key_list
 from splat_ls.lint.heuristics.possible_keys import possible_keys
+from splat_ls.lint.heuristics.typos import surely_meant
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
@@ -133,11 +134,10 @@ def _is_shifted(listed: Sequence[str | None], moved: Mapping[int, str]) -> bool:
 
 def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str]) -> frozenset[int]:
     """Returns the indexes at which the list `keys` has another key than the moves allow."""
-    disputed: set[int] = set()
-    literal = listed_keys(keys)
-    if literal and None not in literal:
-        # A literal list has to confirm each move. A default needn't, because a caller may pass the moved key.
-        disputed.update(moved)
+    # A misspelled key counts too, because the author may mean a key at another position.
+    # For example, a move from `x[0]` to `x["bleu"]` shows that `x[0]` isn't the "green" of `["green", "blue"]`.
+    literal = _positions(listed_keys(keys))
+    disputed = {index for index, key in moved.items() if key not in literal and surely_meant(key, literal)}
     old_indexes = {key: index for index, key in moved.items()}
     confirmed = set()
     for plan in module.all_plans:

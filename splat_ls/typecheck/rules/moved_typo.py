@@ -154,7 +154,8 @@ def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> s
 def _consequence(block: Declaration, steps: Sequence[Step], move: Block) -> str:
     """Returns the end of the message about an impossible target. `steps` follow the block's name in `to`."""
     source, old_steps = split_address(move.expression("from"))
-    if source == block.address and steps and old_steps and _why_impossible(block, old_steps, move) is None:
+    only_changes_key = source == block.address and len(steps) == len(old_steps) == 1
+    if only_changes_key and _why_impossible(block, old_steps, move) is None:
         # No second block helps if the block has changed back, because the engines refuse a move from a live instance.
         # An example is a move from `x[0]` to `x["a"]`, if `x` has `count` again.
         return ". If you've changed the block back, swap `from` and `to`"

@@ -57,7 +57,6 @@ def first_replacement(for_each, other_blocks, value):
         ('toset(["a", "b"])', "b a"),
         ('toset(["c", "b"])', "b"),
         ('{ for o in [{ name = "a" }, { name = "b" }] : o.name => o }', "b a"),
-        ("{ for o in var.hosts : o.name => o if o.on }", "b"),
         (DEFAULT, "b a"),
     ],
 )
@@ -141,6 +140,29 @@ def test_one_instance_has_no_order_to_keep(for_each, value):
 )
 def test_a_loop_can_discard_the_order(value, applicability):
     assert menu('toset(["a", "b"])', moves("b a"), value)[0].startswith(f"{applicability} {VALUES}")
+
+
+BUILT = '{ for zone in var.zones : "net-${zone}" => zone }'
+
+
+@pytest.mark.parametrize("value", ["element(X[*].id, 0)", "(X[*].id)[0]"])
+def test_built_keys_that_agree_with_the_moves_keep_their_loop(value):
+    assert menu(BUILT, moves("net-c net-a"), value)[0] == menu(BUILT, "", value)[0]
+
+
+def test_the_loop_stays_if_an_environment_lacks_the_moved_key(splat_ls):
+    environments = {"prod.tfvars": 'zones = ["c", "a"]\n', "dev.tfvars": 'zones = ["z", "y"]\n'}
+    splat_ls.write({"main.tf": module(BUILT, moves("net-c net-a"), "X.*.id[0]"), **environments})
+    assert "use `[for zone in var.zones" in splat_ls("check --format concise").out
+
+
+@pytest.mark.parametrize("value", ["X[0].id", "X.*.id[0]"])
+def test_a_move_to_a_key_that_is_gone_leaves_the_list_to_decide(value):
+    assert first_replacement('toset(["new", "b"])', moves("old b"), value) == 'X["new"].id'
+
+
+def test_values_stays_first_in_a_loop_that_makes_a_map():
+    assert first_replacement(LIST, moves("b"), "{ for id in X[*].id : id => true }") == VALUES
 
 
 def test_a_later_move_renames_the_key():

@@ -259,6 +259,7 @@ def test_a_target_that_no_instance_can_have(source, target, reason):
         ("terraform_data.counted[0]", 'terraform_data.counted["a"]', "swap `from` and `to`"),
         ('terraform_data.subnet["west"]', "terraform_data.subnet[0]", "swap `from` and `to`"),
         ("terraform_data.subnet[1]", "terraform_data.subnet[0]", SECOND_BLOCK),
+        ('module.network["blue"].aws_vpc.old', "module.network.aws_vpc.main", SECOND_BLOCK),
     ],
 )
 def test_a_block_that_has_changed_back_needs_no_second_move(source, target, advice):
