@@ -5,6 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.old_syntax import MODERN_VALUES, MODULE, OLD_VALUES
+
 MAIN = """\
 resource "aws_instance" "a" {
   count = 2
@@ -13,7 +15,12 @@ output "ids" {
   value = "${join(",", [aws_instance.a.*.id])}"
 }
 """
-WHY = "This module isn't fixed, because its `required_version` only allows Terraform 0.11 or older"
+OLD_MAIN = MAIN.replace('"${join(",", [aws_instance.a.*.id])}"', '"${join(",", aws_instance.a.*.id)}"')
+WHY = "This module isn't fixed, because `required_version` only allows Terraform 0.11 or older"
+WHY_SYNTAX = (
+    "This module isn't fixed, because the syntax suggests Terraform 0.11. "
+    'If the module is newer, set `required_version` to ">= 0.12"'
+)
 
 
 def requiring(constraints):
@@ -186,55 +193,76 @@ def test_an_optional_instance_stays_one_value_without_one(splat_ls):
     assert "use `try(aws_eip.nat[0].id, null)`" in splat_ls("check --format concise").out
 
 
-def calling(*folders):
-    return "".join(f'module "m{number}" {{\n  source = "{folder}"\n}}\n' for number, folder in enumerate(folders))
-
-
-@pytest.mark.parametrize("command", ["fix", "fix --unsafe", "fix old/main.tf net/main.tf vpc/main.tf"])
-@pytest.mark.parametrize(("sign", "line"), [(requiring("< 0.12"), 2), (QUOTED % "list", 3)])
-def test_the_modules_that_an_old_one_calls_are_not_changed(splat_ls, sign, line, command):
-    files = {"old/main.tf": sign + calling("../net"), "net/main.tf": MAIN + calling("../vpc"), "vpc/main.tf": MAIN}
-    splat_ls.write(files)
+@pytest.mark.parametrize("command", ["fix", "fix --unsafe", "fix main.tf", "fix --diff"])
+def test_a_module_that_0_11_could_read_is_not_changed(splat_ls, command):
+    splat_ls.write({"main.tf": OLD_MAIN, "outputs.tf": 'output "arns" {\n  value = ["${aws_instance.a.*.arn}"]\n}\n'})
     ran = splat_ls(command)
-    assert {name: splat_ls.read(name) for name in files} == files
-    why = f"This module isn't fixed, because a module for Terraform 0.11 or older calls it. See old/main.tf:{line}"
-    assert (ran.status, ran.err) == (0, f"warning: net/main.tf: {why}\nwarning: vpc/main.tf: {why}\n")
-    assert ran.out.endswith("Nothing was fixed.\n6 findings left.\n")
+    assert splat_ls.read("main.tf") == OLD_MAIN
+    assert ran.status == 0
+    assert [line for line in ran.err.splitlines() if "0.11" in line] == [f"warning: main.tf: {WHY_SYNTAX}"]
+    assert "can be fixed" not in ran.out + ran.err + splat_ls("check").out
+
+
+@pytest.mark.parametrize("value", [*OLD_VALUES, *MODERN_VALUES])
+def test_one_modern_value_in_any_file_is_enough(splat_ls, value):
+    splat_ls.write({"main.tf": OLD_MAIN, "other.tf": MODULE % value})
+    splat_ls("fix main.tf")
+    assert ("[*]" in splat_ls.read("main.tf")) is (value in MODERN_VALUES)
+
+
+def requiring_provider(value):
+    return f"terraform {{\n  required_providers {{\n    aws = {value}\n  }}\n}}\n"
 
 
 @pytest.mark.parametrize(
-    ("code", "is_modern"),
+    ("name", "text", "is_fixed"),
     [
-        (requiring(">= 0.12"), True),
-        ('resource "terraform_data" "a" { for_each = {} }\n', True),
-        ('resource "a_b" "c" {\n  dynamic "d" {\n    for_each = []\n    content {}\n  }\n}\n', True),
-        (requiring(">= 0.11"), False),
-        ("locals { for_each = 1 }\n", False),
-        ("locals = {}\n", False),
+        ("other.tf", requiring(">= 0.12"), True),
+        ("other.tf", requiring(">= 0.11"), False),
+        ("other.tf", 'variable "size" {\n  type = number\n}\n', True),
+        ("other.tf", 'resource "terraform_data" "a" { for_each = {} }\n', True),
+        ("other.tf", 'resource "a_b" "c" {\n  dynamic "d" {\n    for_each = []\n    content {}\n  }\n}\n', True),
+        ("other.tf", "locals { for_each = 1 }\n", False),
+        ("other.tf", requiring_provider('{ source = "hashicorp/aws" }'), True),
+        ("other.tf", requiring_provider('"~> 2.41"'), False),
+        ("other.tf", "locals = {}\n", False),
+        ("other.tf", "locals {\n  size = var.\n}\n", False),
+        ("other.tf", 'locals {\n  arns = "${aws_instance.a.[*].arn}"\n}\n', False),
+        ("other.tf.json", '{"variable": {"zones": {"type": "list", "default": null}}}', False),
+        ("other.tf.json", "{", False),
+        ("terraform.tfvars", "size = null\n", False),
+        ("other.tofu", "", True),
+        ("main.tofu", "", True),
+        (".terraform.lock.hcl", "", True),
+        ("main.tftest.hcl", "", True),
+        ("tests/main.tftest.hcl", "", True),
+        ("child/main.tf", "locals { size = var.size }\n", False),
     ],
 )
-def test_a_child_that_0_11_cannot_run_is_fixed_with_its_children(splat_ls, code, is_modern):
-    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./net"), "net/other.tf": code})
-    splat_ls.write({"net/main.tf": MAIN + calling("../vpc"), "vpc/main.tf": MAIN})
+def test_what_shows_that_a_module_is_newer(splat_ls, name, text, is_fixed):
+    splat_ls.write({"main.tf": OLD_MAIN, name: text})
+    ran = splat_ls("fix main.tf")
+    assert ("[*]" in splat_ls.read("main.tf")) is is_fixed
+    assert (WHY_SYNTAX in ran.err) is not is_fixed
+
+
+def test_modern_code_does_not_outweigh_a_quoted_type(splat_ls):
+    splat_ls.write({"main.tf": OLD_MAIN, "other.tf": QUOTED % "list" + "locals { zones = var.zones }\n"})
+    assert "a quoted type" in splat_ls("fix").err
+    assert splat_ls.read("main.tf") == OLD_MAIN
+
+
+@pytest.mark.parametrize("command", ["fix", "fix net/main.tf"])
+@pytest.mark.parametrize("caller", [requiring("< 0.12"), requiring(">= 1.5")], ids=["old", "modern"])
+@pytest.mark.parametrize(("child", "is_fixed"), [(OLD_MAIN, False), (MAIN, True)], ids=["old", "modern"])
+def test_a_caller_plays_no_part(splat_ls, caller, child, is_fixed, command):
+    splat_ls.write({"main.tf": caller + 'module "net" {\n  source = "./net"\n}\n', "net/main.tf": child})
+    splat_ls(command)
+    assert ("[*]" in splat_ls.read("net/main.tf")) is is_fixed
+
+
+def test_a_file_that_an_old_module_links_to_is_not_changed(splat_ls):
+    splat_ls.write({"new/main.tf": OLD_MAIN, "new/versions.tf": requiring(">= 1.5"), "old/variables.tf": ""})
+    (splat_ls.folder / "old/main.tf").symlink_to(Path("../new/main.tf"))
     splat_ls("fix")
-    assert ("[*]" in splat_ls.read("net/main.tf")) is is_modern
-    assert ("[*]" in splat_ls.read("vpc/main.tf")) is is_modern
-
-
-def test_one_old_caller_is_enough(splat_ls):
-    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./new", "./vpc"), "vpc/main.tf": MAIN})
-    splat_ls.write({"new/main.tf": requiring(">= 1.5") + calling("../vpc")})
-    splat_ls("fix")
-    assert splat_ls.read("vpc/main.tf") == MAIN
-
-
-def test_a_file_of_the_child_is_not_changed_through_a_link(splat_ls):
-    splat_ls.write({"old/main.tf": requiring("< 0.12") + calling("../net"), "net/b.tf": "", "new/main.tf": MAIN})
-    (splat_ls.folder / "net/main.tf").symlink_to(Path("../new/main.tf"))
-    assert "calls it" in splat_ls("fix old new").err
-    assert splat_ls.read("new/main.tf") == MAIN
-
-
-def test_a_child_with_a_sign_of_its_own_gets_one_warning(splat_ls):
-    splat_ls.write({"main.tf": requiring("< 0.12") + calling("./net"), "net/main.tf": requiring("< 0.12") + MAIN})
-    assert splat_ls("fix").err == f"warning: net/main.tf:2: {WHY}\n"
+    assert splat_ls.read("new/main.tf") == OLD_MAIN

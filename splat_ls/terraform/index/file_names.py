@@ -68,6 +68,11 @@ def is_test(path: str) -> bool:
     return path.endswith(_TESTS) and not _is_hidden(path)
 
 
+def is_modern_file(path: str) -> bool:
+    """Returns whether a kind of file is newer than Terraform 0.11: a `.tofu` file, a test, or the lock file."""
+    return path.endswith(_TOFU) or is_test(path) or is_lock_file(path)
+
+
 def _is_hidden(path: str) -> bool:
     return os.path.basename(path).startswith(".")
 

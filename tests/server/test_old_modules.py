@@ -1,0 +1,62 @@
+"""An editor's "Fix all" leaves a module for Terraform 0.11 alone, and says why."""
+
+import pytest
+
+from tests.support.editor import LITERALS, Editor
+from tests.support.folders import write
+
+OLD = 'variable "hosts" {}\noutput "ids" {\n  value = "${var.hosts.*.id}"\n}\n'
+WHY = 'the syntax suggests Terraform 0.11. If the module is newer, set `required_version` to ">= 0.12"'
+
+
+@pytest.fixture
+def editor(tmp_path):
+    write(tmp_path, {"main.tf": OLD})
+    return Editor(tmp_path, text_document={"codeAction": {**LITERALS, "disabledSupport": True}})
+
+
+def fix_all(file):
+    """Returns the file's text after "Fix all", or the reason why that action is disabled."""
+    (action,) = file.actions(0, only=["source.fixAll.splat-ls"])
+    return action["disabled"]["reason"] if "disabled" in action else file.after(action)
+
+
+def test_the_quick_fix_stays(editor):
+    file = editor.open("main.tf", OLD)
+    assert fix_all(file) == f"T{WHY[1:]}"
+    assert "[*]" in file.after(file.actions(OLD.index("*"))[0])
+
+
+def test_a_file_without_legacy_syntax_needs_no_reason(editor):
+    assert editor.open("other.tf", "locals { size = 1 }\n").actions(0, only=["source.fixAll.splat-ls"]) == []
+
+
+async def test_the_workspace_command_names_the_module(editor):
+    await editor.run("splat-ls.fixAllInWorkspace")
+    assert editor.edits == []
+    assert editor.messages == [
+        f"splat-ls: {editor.root / 'main.tf'}: This module isn't fixed, because {WHY}.",
+        "splat-ls: Nothing was fixed.",
+    ]
+
+
+def test_an_edit_of_another_file_lifts_the_protection_and_restores_it(editor):
+    file = editor.open("main.tf", OLD)
+    other = editor.open("other.tf", 'locals { hosts = "${var.hosts}" }\n')
+    assert "0.11" in fix_all(file)
+    other.replace('"${var.hosts}"', "var.hosts")
+    assert "[*]" in fix_all(file)
+    other.replace("var.hosts", '"${var.hosts}"')
+    assert "0.11" in fix_all(file)
+
+
+@pytest.mark.parametrize("name", [".terraform.lock.hcl", "tests/main.tftest.hcl"])
+def test_a_new_file_lifts_the_protection_until_it_is_deleted(editor, name):
+    file = editor.open("main.tf", OLD)
+    assert "0.11" in fix_all(file)
+    write(editor.root, {name: ""})
+    editor.file_changed(name)
+    assert "[*]" in fix_all(file)
+    (editor.root / name).unlink()
+    editor.file_changed(name)
+    assert "0.11" in fix_all(file)

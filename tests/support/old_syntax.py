@@ -1,0 +1,47 @@
+"""Values that Terraform 0.11 reads or refuses. tests/engine/test_old_syntax.py asks that release."""
+
+OLD_VALUES = [
+    "-1",
+    "1.5",
+    "0x1F",
+    '"null"',
+    '["a", true]',
+    '[[1], { a = 1, "b" = "${var.size}" }]',
+    '{ "${var.size}" = 1 }',
+    '"${var.zones[0]}"',
+    '"${var.tags["a"]}"',
+    '"${var.size > 1 ? upper("a") : "b-${var.size}"}"',
+    '"$${[1]}"',
+    '"%{ for size in [1] }a%{ endfor }"',
+    '"%{Referer}i"',
+    "<<EOT\n{ null: [${var.size}] }\nEOT",
+]
+MODERN_VALUES = [
+    "null",
+    "[null]",
+    "var.size",
+    "-var.size",
+    "!true",
+    "1 + 1",
+    "(1)",
+    'upper("a")',
+    "{ a = var.size }",
+    "[for zone in [] : 1]",
+    '"${null}"',
+    '"${concat(var.zones, [])}"',
+    '"${merge(var.tags, {})}"',
+    '"${var.zones[*]}"',
+    '"${var.zones[0].name}"',
+    '"${var.zones[0][0]}"',
+    '"${split(",", "a")[0]}"',
+    '"a-${upper("${[for zone in var.zones : zone]}")}"',
+    "<<EOT\n${jsonencode({ a = 1 })}\nEOT",
+]
+MODULE = """\
+variable "size" { default = 1 }
+variable "zones" { default = ["a"] }
+variable "tags" { default = { a = "b" } }
+locals {
+  value = %s
+}
+"""
