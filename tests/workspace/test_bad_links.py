@@ -68,3 +68,26 @@ def test_an_environment_in_a_forbidden_folder_is_an_error_until_it_is_excluded(s
     assert ran.err.startswith("error: envs/live.tfvars: Permission denied. To skip this file")
     splat_ls.write({".splat-ls.toml": 'exclude = ["live.tfvars"]'})
     assert run_splat_ls("check").status == 1
+
+
+@needs_permissions
+@pytest.mark.parametrize("command", ["check", "check shared.tf", "check --exit-zero", "fix"])
+def test_code_in_a_forbidden_folder_is_an_error(splat_ls, secret, command):
+    splat_ls.write({"main.tf": MODULE})
+    (splat_ls.folder / "shared.tf").symlink_to(secret)
+    ran = run_splat_ls(command)
+    assert (ran.status, ran.err) == (2, "error: shared.tf: Permission denied\n")
+
+
+@needs_permissions
+def test_code_in_a_forbidden_folder_can_be_excluded(splat_ls, secret):
+    splat_ls.write({"main.tf": MODULE})
+    (splat_ls.folder / "shared.tf").symlink_to(secret)
+    assert run_splat_ls("check --exclude shared.tf").status == 0
+
+
+def test_a_link_to_missing_code_is_only_a_warning(splat_ls):
+    splat_ls.write({"main.tf": MODULE})
+    (splat_ls.folder / "shared.tf").symlink_to(Path("gone.tf"))
+    ran = splat_ls("check")
+    assert (ran.status, ran.err) == (0, "warning: shared.tf: Links to gone.tf, which doesn't exist\n")
