@@ -4,6 +4,7 @@ The fix depends on the elements:
 
 - Objects are keyed by one or two of their string attributes: `{ for o in var.hosts : o.name => o }`.
 - Strings that are known before apply become a set: `toset(var.names)`.
+- A set of numbers is keyed by those numbers: `{ for o in toset(var.ports) : o => o }`.
 - Other elements, such as the IDs of new resources, can't be keys, so they become the values of a map. The map is keyed
   by resource name, as in `{ a = x.a.id, b = x.b.id }`, or by position, as in `{ for i, o in x : i => o.id }`.
 """
@@ -80,6 +81,13 @@ def with_known_keys(context: NodeContext) -> Iterator[Fix | None]:
     if is_known and element.type.kind in (Kind.STRING, Kind.UNKNOWN):
         yield as_unsafe(replace_node(context, f"toset({context.text})"))
         return
+    # Only key a set by its numbers, because the author of a list may want its duplicates.
+    # For example, two disks can have the same size.
+    if is_known and element.type.kind is Kind.NUMBER and value.type.kind is Kind.SET:
+        name = element_name(context)
+        by_number = replace_node(context, f"{{ for {name} in {context.text} : {name} => {name} }}")
+        # Replace `each.key` too, because a key is a string. For example, `each.key == 0` would never be true.
+        yield by_number and _with_values_for_keys(by_number, context)
     # The remaining fixes build a map with new keys, as in `{ for i, o in x : i => o.id }`. That works even for computed
     # elements, because `for_each` only needs to know the keys before apply.
     # Skip an `import` block: its `id` must be known before apply too, so `id = each.value` would still fail.

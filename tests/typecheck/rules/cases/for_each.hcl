@@ -40,6 +40,7 @@ locals { a = terraform_data.this[var.name].id }
 variable "open" { type = set(number) }
 resource "terraform_data" "this" { for_each = var.open }
 #>                                            ^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in var.open : o => o }`
 
 provider "aws" {
   alias    = "by_port"
@@ -54,6 +55,7 @@ resource "terraform_data" "this" { for_each = [terraform_data.site["80"].id] }
 ### Keys from positions
 resource "terraform_data" "this" { for_each = toset(var.ports) }
 #>                                            ^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in toset(var.ports) : o => o }`
 #> manual: Use `{ for i, o in var.ports : i => o }`
 
 resource "terraform_data" "this" { for_each = reverse(terraform_data.three[*].id) }
@@ -289,3 +291,21 @@ variable "role" { default = {} }
 resource "terraform_data" "this" { for_each = try(toset(var.role.arns), []) }
 #>                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning for-each-list: `for_each` requires a map or a set of strings
 #> unsafe: Use `toset(try(toset(var.role.arns), []))`
+
+### A set of numbers is keyed by its numbers, and `each.value` stays a number
+resource "terraform_data" "this" { for_each = toset(var.hosts[*].port) }
+#>                                            ^^^^^^^^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in toset(var.hosts[*].port) : o => o }`
+#> manual: Use `{ for i, o in var.hosts : i => o.port }`
+
+resource "terraform_data" "this" {
+  for_each = toset([0, 1])
+#>           ^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for o in toset([0, 1]) : o => o }` and `each.value` for `each.key`
+  input    = each.key == 0 ? "primary" : "replica"
+}
+
+### A list of numbers keeps its duplicates
+resource "terraform_data" "this" { for_each = var.hosts[*].port }
+#>                                            ^^^^^^^^^^^^^^^^^ error for-each-list: `for_each` requires a map or a set of strings
+#> manual: Use `{ for i, o in var.hosts : i => o.port }`
