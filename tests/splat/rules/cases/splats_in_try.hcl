@@ -282,3 +282,46 @@ locals {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.maybe` has no instance, `try` returns null, not its fallback
 #> manual: Use `terraform_data.maybe[0].id` (fails if both are off)
 }
+
+### `coalesce` keeps an empty splat, whatever the condition around it is
+resource "terraform_data" "a" { count = var.size }
+locals {
+  a = coalesce(terraform_data.maybe[*].id, terraform_data.a[*].id, var.names)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: `coalesce` never uses its fallback, because only `coalescelist` skips an empty list
+  b = var.on ? coalesce(terraform_data.a[*].id, var.names) : []
+#>                      ^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: `coalesce` never uses its fallback, because only `coalescelist` skips an empty list
+  c = "${coalesce(terraform_data.a.*.id, terraform_data.three.*.id)}"
+#>                ^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.a[*].id`
+#>                ^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: `coalesce` never uses its fallback, because only `coalescelist` skips an empty list
+#>                                       ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.three[*].id`
+}
+
+### `coalesce` reaches its fallback, or the fallback loses no value
+locals {
+  a = coalesce(join("", terraform_data.maybe[*].id), var.name)
+  b = coalesce(one(terraform_data.maybe[*].id), var.name)
+  c = coalesce(var.on ? terraform_data.maybe[*].id : null, var.names)
+  d = coalesce(var.names, terraform_data.maybe[*].id)
+  e = coalesce(terraform_data.maybe[*].id, [])
+  f = coalesce(terraform_data.three[*].id...)
+  g = coalesce(terraform_data.three.*.id[0], var.name)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(terraform_data.three[*].id)[0]`
+#> manual: Use `terraform_data.three[0].id` (only waits for that instance)
+  h = coalescelist(terraform_data.maybe[*].id, var.names)
+}
+
+### A splat in `coalesce` that fails only gets that finding
+locals {
+  a = coalesce(terraform_data.maybe[*].id, var.name)
+#>    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: The arguments of `coalesce` have different types
+  b = coalesce(terraform_data.named[*].id, var.names)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
+#> unsafe: Use `values(terraform_data.named)[*].id`
+#> update: Use `[for o in terraform_data.named : o.id]`
+  c = coalesce(terraform_data.maybe[*].ouptut, var.names)
+#>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `ouptut`
+#> unsafe: Use `terraform_data.maybe[*].output`
+}
