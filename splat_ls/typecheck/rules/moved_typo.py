@@ -22,6 +22,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.value.display import string_code
 from splat_ls.lint.fixes.rename import NameMenu, rename
 from splat_ls.lint.heuristics.possible_keys import possible_keys
+from splat_ls.lint.heuristics.switches import is_0_or_1
 from splat_ls.lint.heuristics.typos import surely_meant
 from splat_ls.lint.messages.redaction import may_quote_key
 from splat_ls.lint.rule import NameRule, NameViolation
@@ -54,7 +55,7 @@ class MovedTypo(NameRule):
         }
 
     The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
-    It can't see a missing key if `from` has none either.
+    It can't see a missing key if `from` has none either. If `from` still exists, the plan fails instead.
 
     Editing such a move after it was applied can destroy the object. Add a second `moved` block from the old target to
     the right one.
@@ -103,9 +104,9 @@ moved {
             declared = module.declaration(address)
             if address not in module.addresses:
                 yield from _check_name(placed, address, module)
-            elif declared and (reason := _why_impossible(declared, steps, move=block)):
+            elif declared and (mistake := _impossible_move(declared, steps, move=block)):
                 if not _is_moved_on(placed, module):
-                    message = f"`{address}` {reason}{_consequence(declared, steps, move=block)}"
+                    message = _describe(mistake, declared, block, module)
                     yield NameViolation(placed.span(target), message, placed.start, origin=address)
             elif declared and steps and isinstance(steps[0], IndexStep):
                 yield from _check_key(placed, declared, steps[0].key, module)
@@ -123,10 +124,10 @@ def _check_name(target: PlacedAttribute, address: str, module: Module) -> Iterat
         yield NameViolation(span, message, target.start, menu, origin=meant, is_unfinished=meant.startswith(address))
 
 
-def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> str | None:
-    """Returns what's wrong if no instance of `block` can be the target of `move`.
+def _impossible_move(block: Declaration, steps: Sequence[Step], move: Block) -> str | None:
+    """Returns a phrase such as "a move to an index" if no instance of `block` can be the target of `move`.
 
-    `steps` follow the block's name in `to`. The result continues a sentence that starts with the block's address.
+    `steps` follow the block's name in `to`.
     """
     has_for_each = block.repetition is Repetition.FOR_EACH
     has_count = block.repetition is Repetition.COUNT
@@ -135,33 +136,56 @@ def _why_impossible(block: Declaration, steps: Sequence[Step], move: Block) -> s
         case () if not _ends_in_key(move.expression("from")):
             return None  # Without a key on either side, the whole block moves, and each instance keeps its key.
         case () | (AttributeStep(), *_) if has_for_each:
-            return "needs a key"
+            return "a move without a key"
         case () | (AttributeStep(), *_) if has_count:
-            return "needs an index"
+            return "a move without an index"
         case (IndexStep(key=Template()), *_) if has_count:
-            return "needs an index"
+            return "a move to a key"
         case (IndexStep(key=Number()) | LegacyIndexStep(), *rest) if has_for_each:
             # A move from `x` to `x[0]` is no mistake, because that move dates from when `x` got `count`.
             # A caller that knows the keys may move the object on.
-            return None if _only_adds_key(move, block, rest) else "needs a key"
+            return None if _only_adds_key(move, block, rest) else "a move to an index"
         case (IndexStep() | LegacyIndexStep() as step, *rest) if is_single:
             # A move from `x` to `x[0]` destroys nothing here, because the engines refuse it while `x` exists.
-            noun = "key" if step_name(step) else "index"
-            return None if _only_adds_key(move, block, rest) else f"takes no {noun}"
+            noun = "a key" if step_name(step) else "an index"
+            return None if _only_adds_key(move, block, rest) else f"a move to {noun}"
     return None
 
 
-def _consequence(block: Declaration, steps: Sequence[Step], move: Block) -> str:
-    """Returns the end of the message about an impossible target. `steps` follow the block's name in `to`."""
-    source, old_steps = split_address(move.expression("from"))
-    only_changes_key = source == block.address and len(steps) == len(old_steps) == 1
-    if only_changes_key and _why_impossible(block, old_steps, move) is None:
-        # No second block helps if the block has changed back, because the engines refuse a move from a live instance.
-        # An example is a move from `x[0]` to `x["a"]`, if `x` has `count` again.
-        return ". If you've changed the block back, swap `from` and `to`"
+def _describe(mistake: str, block: Declaration, move: Block, module: Module) -> str:
+    """Returns the message for an `_impossible_move`."""
+    name = f"`{block.address}`"
+    argument = f"`{block.repetition.value}`"
+    if _may_still_exist(move, block, module):
+        # Nothing is destroyed, and no second block helps, because the engines refuse a move from a live instance.
+        # Most authors of a move from `x[0]` to `x["a"]` are halfway, and have yet to replace `count`.
+        return f"{name} still uses {argument}. Finish changing it, or reverse the move if you've changed it back"
+    is_repeated = block.repetition in (Repetition.COUNT, Repetition.FOR_EACH)
+    fact = f"uses {argument}" if is_repeated else f"is a single {block.noun}"
     # Advise a second block, because the state may already have the object at the impossible target.
     # For example, changing an applied `to = x[0]` to `x["a"]` would still destroy `x[0]`.
-    return ", so this move destroys the object. An applied move must stay: add a second `moved` block"
+    return f"{name} {fact}, so {mistake} destroys the object. If applied, add a second `moved` block"
+
+
+def _may_still_exist(move: Block, block: Declaration, module: Module) -> bool:
+    """Returns whether `move` only changes the key of an instance that `block` may still have, for some caller."""
+    address, *steps = _parts(move.expression("from"))
+    _, _, *inside_target = _parts(move.expression("to"))
+    if address != block.address or steps[1:] != inside_target:
+        return False
+    match block.repetition, steps[0]:
+        case Repetition.COUNT, int(index):
+            count = instances_of(module, block).length
+            if count is None:
+                return index == 0 or not is_0_or_1(module, block.expression("count"))
+            return index < count
+        case Repetition.FOR_EACH, str(key):
+            keys = instances_of(module, block).names
+            if keys is not None:
+                return key in keys
+            possible = possible_keys(module, block.address).names
+            return possible is None or key in possible
+    return False
 
 
 def _only_adds_key(move: Block, block: Declaration, rest: Sequence[Step]) -> bool:

@@ -224,47 +224,80 @@ def test_a_key_that_a_switch_can_turn_on_is_no_typo():
     assert codes(ZONES % ("default = true", "var.zones ? { west = 1 } : { wset = 1 }") + moved(KEY)) == []
 
 
-NEEDS_KEY = "needs a key"
-NEEDS_INDEX = "needs an index"
-
-SECOND_BLOCK = "An applied move must stay: add a second `moved` block"
+TO_INDEX = "uses `for_each`, so a move to an index"
+WITHOUT_KEY = "uses `for_each`, so a move without a key"
+SINGLE = "is a single resource, so a move to"
+DESTROYS = "destroys the object. If applied, add a second `moved` block"
+FINISH = "Finish changing it, or reverse the move if you've changed it back"
 
 
 @pytest.mark.parametrize(
     ("source", "target", "reason"),
     [
-        ("terraform_data.old", "terraform_data.subnet[0]", f"`terraform_data.subnet` {NEEDS_KEY}"),
-        ("terraform_data.old", "terraform_data.subnet.0", f"`terraform_data.subnet` {NEEDS_KEY}"),
-        ("terraform_data.old[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
-        ("terraform_data.subnet[0]", "terraform_data.subnet", f"`terraform_data.subnet` {NEEDS_KEY}"),
-        ("aws_vpc.main", "module.network.aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
-        ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {NEEDS_KEY}"),
-        ("terraform_data.old", 'terraform_data.counted["0"]', f"`terraform_data.counted` {NEEDS_INDEX}"),
-        ('terraform_data.old["a\\n"]', "terraform_data.counted", f"`terraform_data.counted` {NEEDS_INDEX}"),
-        ("terraform_data.old", "terraform_data.gateway[0]", "`terraform_data.gateway` takes no index"),
-        ("terraform_data.old[0]", "terraform_data.gateway.0", "`terraform_data.gateway` takes no index"),
-        ("terraform_data.old", 'terraform_data.gateway["a"]', "`terraform_data.gateway` takes no key"),
-        ("aws_vpc.main", "module.single[0].aws_vpc.main", "`module.single` takes no index"),
+        ("terraform_data.old", "terraform_data.subnet[0]", f"`terraform_data.subnet` {TO_INDEX}"),
+        ("terraform_data.old", "terraform_data.subnet.0", f"`terraform_data.subnet` {TO_INDEX}"),
+        ("terraform_data.old[0]", "terraform_data.subnet", f"`terraform_data.subnet` {WITHOUT_KEY}"),
+        ("terraform_data.subnet[0]", "terraform_data.subnet", f"`terraform_data.subnet` {WITHOUT_KEY}"),
+        ("aws_vpc.main", "module.network.aws_vpc.main", f"`module.network` {WITHOUT_KEY}"),
+        ("aws_vpc.main", "module.network[0].aws_vpc.main", f"`module.network` {TO_INDEX}"),
+        ('module.network["blue"].aws_vpc.old', "module.network.aws_vpc.main", f"`module.network` {WITHOUT_KEY}"),
+        (
+            "terraform_data.old",
+            'terraform_data.counted["0"]',
+            "`terraform_data.counted` uses `count`, so a move to a key",
+        ),
+        (
+            'terraform_data.old["a\\n"]',
+            "terraform_data.counted",
+            "`terraform_data.counted` uses `count`, so a move without an index",
+        ),
+        ("terraform_data.old", "terraform_data.gateway[0]", f"`terraform_data.gateway` {SINGLE} an index"),
+        ("terraform_data.old[0]", "terraform_data.gateway.0", f"`terraform_data.gateway` {SINGLE} an index"),
+        ("terraform_data.old", 'terraform_data.gateway["a"]', f"`terraform_data.gateway` {SINGLE} a key"),
+        ("aws_vpc.main", "module.single[0].aws_vpc.main", "`module.single` is a single module, so a move to an index"),
     ],
 )
 def test_a_target_that_no_instance_can_have(source, target, reason):
     (finding,) = (found for found in check(BLOCKS + moved(target, source)) if found.code != "legacy-index")
-    assert finding.message == f"{reason}, so this move destroys the object. {SECOND_BLOCK}"
+    assert finding.message == f"{reason} {DESTROYS}"
     assert finding.menu == ()
 
 
 @pytest.mark.parametrize(
-    ("source", "target", "advice"),
+    ("repetition", "source", "target", "may_exist"),
     [
-        ("terraform_data.counted[0]", 'terraform_data.counted["a"]', "swap `from` and `to`"),
-        ('terraform_data.subnet["west"]', "terraform_data.subnet[0]", "swap `from` and `to`"),
-        ("terraform_data.subnet[1]", "terraform_data.subnet[0]", SECOND_BLOCK),
-        ('module.network["blue"].aws_vpc.old', "module.network.aws_vpc.main", SECOND_BLOCK),
+        ("count = 2", "[1]", '["a"]', True),
+        ("count = 1", "[0]", "", True),
+        ("count = var.size", "[5]", '["a"]', True),
+        ("count = var.size > 0 ? 1 : 0", "[0]", "", True),
+        ("count = var.size > 0 ? 1 : 0", "[1]", "", False),
+        ("count = 1", "[1]", '["a"]', False),
+        ("count = 0", "[0]", "", False),
+        ("count = 1", '["a"]', "", False),
+        ("for_each = { a = 1 }", '["a"]', "[0]", True),
+        ("for_each = { a = 1 }", '["a"]', "", True),
+        ("for_each = var.sizes", '["a"]', "", True),
+        ("for_each = var.size > 0 ? { a = 1 } : {}", '["a"]', "", True),
+        ("for_each = var.size > 0 ? { a = 1 } : {}", '["old"]', "", False),
+        ("for_each = { a = 1 }", '["old"]', "[0]", False),
+        ("for_each = {}", '["old"]', "", False),
+        ("for_each = { a = 1 }", "[1]", "[0]", False),
     ],
 )
-def test_a_block_that_has_changed_back_needs_no_second_move(source, target, advice):
-    (finding,) = check(BLOCKS + moved(target, source))
-    assert finding.message.endswith(advice)
+def test_a_move_from_an_instance_that_may_still_exist_destroys_nothing(repetition, source, target, may_exist):
+    block = f'variable "size" {{}}\nvariable "sizes" {{}}\nresource "terraform_data" "x" {{ {repetition} }}\n'
+    (finding,) = check(block + moved(f"terraform_data.x{target}", f"terraform_data.x{source}"))
+    argument = repetition.split()[0]
+    if may_exist:
+        assert finding.message == f"`terraform_data.x` still uses `{argument}`. {FINISH}"
+    else:
+        assert finding.message.startswith(f"`terraform_data.x` uses `{argument}`, so")
+        assert finding.message.endswith(DESTROYS)
+
+
+def test_a_move_from_a_resource_in_a_module_that_still_exists():
+    (finding,) = check(BLOCKS + moved("module.network[0].aws_vpc.main", 'module.network["blue"].aws_vpc.main'))
+    assert finding.message == f"`module.network` still uses `for_each`. {FINISH}"
 
 
 @pytest.mark.parametrize(
