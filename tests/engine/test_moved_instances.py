@@ -8,7 +8,7 @@ from splat_ls.lint.fixes.fix import compatible
 from tests.support.findings import check, codes
 from tests.support.modules import module_of
 from tests.support.moves import ADDRESS, moved, moves, spelled_out
-from tests.support.terraform import outputs, plan_without_failing, write
+from tests.support.terraform import outputs, plan_errors, plan_without_failing, write
 
 pytestmark = pytest.mark.engine
 
@@ -19,6 +19,7 @@ variable "zones" {
 }
 variable "tiers" { default = { a = 1, b = 2, c = 3 } }
 variable "size" { default = 12 }
+variable "users" { default = ["Cy", "Al", "Bo"] }
 """
 BLOCK = 'resource "terraform_data" "x" {\n  %s\n}\n'
 INDEXES = """
@@ -65,8 +66,9 @@ def planned_actions(folder, text):
         ('toset(["a", "b", "c"])', "c a b", INDEXES),
         ("var.tiers", "c a b", INDEXES),
         ('{ for i in range(var.size) : "node-${i}" => i }', NODES, INDEXES + LISTS + POSITIONS),
+        ("{ for user in var.users : lower(user) => user }", "cy al bo", INDEXES + LISTS + POSITIONS),
     ],
-    ids=["list", "other default", "other literal", "map", "built keys"],
+    ids=["list", "other default", "other literal", "map", "built keys", "computed keys"],
 )
 def test_the_repairs_keep_every_object(tmp_path, for_each, keys, readers, repair):
     counted = BLOCK % f"count = {len(keys.split())}"
@@ -112,5 +114,105 @@ def test_a_swapped_move_keeps_the_object_of_a_block_that_has_changed_back(tmp_pa
     outputs(tmp_path)
     counted = BLOCK % "count = 1"
     (finding,) = check(spelled_out(counted + moved("X[0]", 'X["a"]')))
-    assert finding.message.endswith("swap `from` and `to`")
+    assert "reverse the move" in finding.message
     assert planned_actions(tmp_path, spelled_out(counted + moved('X["a"]', "X[0]"))) == {"no-op"}
+
+
+@pytest.mark.parametrize(
+    ("repetition", "source", "target", "finished"),
+    [
+        ("count = 1", "X[0]", 'X["a"]', "for_each = { a = 1 }"),
+        ("count = 1", "X[0]", "X", ""),
+        ("for_each = { a = 1 }", 'X["a"]', "X[0]", "count = 1"),
+        ("for_each = { a = 1 }", 'X["a"]', "X", ""),
+    ],
+)
+def test_a_move_from_a_live_instance_fails_until_the_change_is_finished(tmp_path, repetition, source, target, finished):
+    write(tmp_path, {"main.tf": BLOCK % repetition})
+    outputs(tmp_path)
+    halfway = spelled_out(BLOCK % repetition + moved(source, target))
+    (finding,) = check(halfway)
+    assert "Finish changing it" in finding.message
+    write(tmp_path, {"main.tf": halfway})
+    assert [error["summary"] for error in plan_errors(tmp_path)] == ["Moved object still exists"]
+    assert planned_actions(tmp_path, spelled_out(BLOCK % finished + moved(source, target))) == {"no-op"}
+
+
+def test_a_move_from_a_key_that_is_gone_destroys_its_object(tmp_path):
+    write(tmp_path, {"main.tf": BLOCK % "for_each = { old = 1 }"})
+    outputs(tmp_path)
+    text = spelled_out(BLOCK % "for_each = { new = 1 }" + moved('X["old"]', "X[0]"))
+    (finding,) = check(text)
+    assert "destroys" in finding.message
+    assert "delete" in planned_actions(tmp_path, text)
+
+
+def apply_with_count(folder, text):
+    """Applies a module in which `X` has three instances, and returns its outputs."""
+    write(folder, {"main.tf": spelled_out(VARIABLES + BLOCK % "count = 3" + text)})
+    return outputs(folder)
+
+
+def test_an_update_leaves_the_positions_that_would_replace_resources(tmp_path):
+    apply_with_count(tmp_path, POSITIONS)
+    text = spelled_out(VARIABLES + BLOCK % "for_each = toset(var.zones)" + moves("b c a") + POSITIONS)
+    assert broken_references(module_of(text), ADDRESS, tests={}).fixed == 0
+    assert "delete" in planned_actions(tmp_path, with_first_fixes(text))
+
+
+def test_values_keeps_the_order_of_a_list_that_was_sorted(tmp_path):
+    readers = INDEXES + LISTS + POSITIONS
+    old_outputs = apply_with_count(tmp_path, readers)
+    text = spelled_out(VARIABLES + BLOCK % "for_each = toset(var.zones)" + moves("a b c") + readers)
+    assert planned_actions(tmp_path, with_first_fixes(text)) == {"no-op"}
+    assert outputs(tmp_path) == old_outputs
+
+
+@pytest.mark.parametrize("keys", ["c a b", "a b c"], ids=["list", "sorted list"])
+def test_a_block_without_moves_stays_paired(tmp_path, keys):
+    names = 'resource "terraform_data" "names" {\n  for_each = toset(var.zones)\n  input = each.key\n}\n'
+    pairs = 'output "names" { value = terraform_data.names[*].input }\noutput "ids" { value = X[*].id }\n'
+    old_ids = apply_with_count(tmp_path, 'output "ids" { value = X[*].id }\n')["ids"]
+    text = spelled_out(VARIABLES + BLOCK % "for_each = toset(var.zones)" + moves(keys) + names + pairs)
+    write(tmp_path, {"main.tf": with_first_fixes(text)})
+    assert outputs(tmp_path) == {"names": keys.split(), "ids": old_ids}
+
+
+@pytest.mark.parametrize("size", [1, 2])
+def test_element_still_wraps_around(tmp_path, size):
+    reader = f'variable "size" {{ default = {size} }}\noutput "id" {{ value = element(X[*].id, 1) }}\n'
+    write(tmp_path, {"main.tf": spelled_out(BLOCK % "count = var.size" + reader)})
+    old_outputs = outputs(tmp_path)
+    keyed = BLOCK % "for_each = var.size > 1 ? { a = 1, b = 2 } : { a = 1 }" + moves("a b")
+    assert planned_actions(tmp_path, with_first_fixes(spelled_out(keyed + reader))) == {"no-op"}
+    assert outputs(tmp_path) == old_outputs
+
+
+@pytest.mark.parametrize("for_each", ["toset(var.zones)", "X"])
+def test_a_reader_that_has_changed_too_keeps_its_objects(tmp_path, for_each):
+    reader = """
+resource "terraform_data" "y" {
+  %s
+  triggers_replace = [X[count.index].id, var.zones[count.index], count.index]
+}
+"""
+    apply_with_count(tmp_path, reader % "count = 3")
+    both_moves = moves("c a b") + moves("c a b").replace("X", "terraform_data.y")
+    text = VARIABLES + BLOCK % "for_each = toset(var.zones)" + reader % f"for_each = {for_each}" + both_moves
+    assert planned_actions(tmp_path, with_first_fixes(spelled_out(text))) == {"no-op"}
+
+
+def test_a_set_of_numbers_gets_one_instance_for_each_number(tmp_path):
+    rules = 'variable "rules" { default = [{ port = 80 }, { port = 443 }, { port = 80 }] }\n'
+    block = BLOCK % "for_each = toset(var.rules[*].port)\n  input = each.key == 80"
+    result = 'output "is_http" { value = { for port, o in X : port => o.input } }\n'
+    write(tmp_path, {"main.tf": with_first_fixes(spelled_out(rules + block + result))})
+    assert outputs(tmp_path) == {"is_http": {"80": True, "443": False}}
+
+
+def test_coalesce_keeps_an_empty_splat(tmp_path):
+    result = 'output "ids" { value = coalesce(X[*].id, var.zones) }\n'
+    text = spelled_out(VARIABLES + BLOCK % "count = var.size > 20 ? 1 : 0" + result)
+    assert codes(text) == ["splat-in-try"]
+    write(tmp_path, {"main.tf": text})
+    assert outputs(tmp_path) == {"ids": []}

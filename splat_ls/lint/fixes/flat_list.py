@@ -8,7 +8,7 @@ from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import has_splat
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.fixes.fix import Fix, manual, sorted_by_key
-from splat_ls.lint.fixes.keep_order import loop_for_moves, order_to_keep
+from splat_ls.lint.fixes.keep_order import members_of, order_to_keep
 from splat_ls.lint.fixes.one_element import own_element
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.heuristics.late_splat import with_inner_stars
@@ -29,12 +29,10 @@ def flat_list_fixes(skipped: SkippedKey, list_code: str) -> Iterator[Fix | None]
         steps = skipped.steps_code()
     else:
         return
-    loop = loop_for_moves(context, skipped.collection, steps)
-    code = loop or f"{list_code}[*]{steps}"
-    if context.consuming_function != "flatten":
-        code = f"flatten({code})"
-    fix = replace_node(context, code)
-    yield sorted_by_key(fix) if not loop and order_to_keep(context, skipped.collection) else fix
+    members = members_of(context, skipped.collection, steps, list_code)
+    code = members.code if context.consuming_function == "flatten" else f"flatten({members.code})"
+    fix = members.warn(replace_node(context, code))
+    yield sorted_by_key(fix) if members.positions is None and order_to_keep(context, skipped.collection) else fix
 
 
 def _iterates_over_inner_lists(skipped: SkippedKey) -> bool:

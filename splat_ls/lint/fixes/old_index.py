@@ -5,13 +5,15 @@ In this file, `source` is an expression that names the whole block, and a key is
 
 from __future__ import annotations
 
-from splat_ls.hcl.syntax.nodes import Call, Expression, For, Traversal, Tuple, Variable, mentions, reads_loop
+from splat_ls.hcl.syntax.nodes import Call, Expression, Traversal, Tuple, Variable, reads_loop
 from splat_ls.hcl.syntax.unparse import bracketed_step, one_line
 from splat_ls.hcl.value.display import string_code
-from splat_ls.lint.fixes.fix import Fix, for_update
+from splat_ls.lint.fixes.fix import Caveat, Fix, for_update, manual
 from splat_ls.lint.fixes.replace import with_replaced
 from splat_ls.lint.heuristics.key_order import KeyList
-from splat_ls.lint.heuristics.moves import Moves, listed_keys, moves_of, old_key_list
+from splat_ls.lint.heuristics.moves import Positions, list_positions, listed_keys, moves_of, old_key_list
+from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.readers import variable_uses
@@ -39,7 +41,7 @@ def key_for_number(context: NodeContext, source: Expression, number: int) -> str
     keys = indexable_keys(context, source)
     # Prefer a list that doesn't contradict the moves, because the list's element is right for every caller.
     # For example, `x[var.zones[0]]` works in any region, but the moved key in `x["eu-west-1a"]` doesn't.
-    if keys is None or number in moves_at(context, source).disputed_indexes:
+    if keys is None or number in moves_of(context.module, whole_block(context, source)).disputed_indexes:
         return literal_key(context, source, number)
     match keys:
         case KeyList(source=NodeContext(node=Tuple(items=items)), loop=None):
@@ -53,12 +55,12 @@ def key_for_number(context: NodeContext, source: Expression, number: int) -> str
 
 def literal_key(context: NodeContext, source: Expression, number: int) -> str | None:
     """Like `key_for_number`, but only returns a string literal. It comes from a `moved` block or a literal list."""
-    moves = moves_at(context, source)
+    block = whole_block(context, source)
+    moves = moves_of(context.module, block)
     key = moves.keys.get(number)
     keys = indexable_keys(context, source)
     if key is None and keys and number not in moves.disputed_indexes:
         key = dict(enumerate(listed_keys(keys))).get(number)
-    block = whole_block(context, source)
     if key is None or block is None:
         return None
     # Write no key that some plan lacks, because validation doesn't notice that in `try` or in a trigger.
@@ -68,37 +70,48 @@ def literal_key(context: NodeContext, source: Expression, number: int) -> str | 
 
 
 def built_key(keys: KeyList, index: NodeContext) -> str | None:
-    """Returns the key at the position `index`, if the loop in `keys` builds each key from its position alone.
+    """Returns the key that the loop in `keys` builds at the position `index`. These are the keys at `count.index`:
 
-    With `{ for i in range(var.size) : "node-${i}" => i }`, the key at `count.index` is `"node-${count.index}"`.
+    { for i in range(var.size) : "node-${i}" => i }    "node-${count.index}"
+    { for user in var.users : lower(user) => user }    lower(var.users[count.index])
     """
-    match keys.loop:
-        case For(source=Call(name="range", arguments=(_,)), key_name=None, value_name=position):
-            pass
-        case For(key=key, key_name=str(position), value_name=element) if key and not mentions(key, element):
-            pass
-        case _:
-            return None
-    if keys.loop.condition and reads_loop(keys.loop.condition, keys.loop):
+    loop = keys.loop
+    if loop is None or (loop.condition and reads_loop(loop.condition, loop)):
         return None  # A filter may skip positions.
-    # Only insert a plain reference, because an operator may bind differently inside the key.
-    # For example, `count.index + 1` would change the meaning of `"node-${i * 2}"`.
-    if not isinstance(index.node, Traversal | Variable):
-        return None
-    loop = keys.source.parent
-    assert keys.loop.key
-    key_context = loop.inside(keys.loop.key)
-    uses = [use for use in variable_uses(loop, position) if key_context.contains(use)]
-    return one_line(with_replaced(key_context, {use.span(): index.text for use in uses}))
+    assert loop.key
+    key = keys.source.parent.inside(loop.key)
+    is_range = isinstance(loop.source, Call) and loop.source.name == "range" and len(loop.source.arguments) == 1
+    codes = {}
+    for name in loop.names:
+        is_position = name == loop.key_name or is_range
+        for use in filter(key.contains, variable_uses(keys.source.parent, name)):
+            # Only insert a plain reference as a position, because an operator may bind differently inside the key.
+            # For example, `count.index + 1` would change the meaning of `"node-${i * 2}"`.
+            if is_position and not isinstance(index.node, Traversal | Variable):
+                return None
+            # Don't insert `index` into a loop that would capture one of its names.
+            # For example, the index `t` would mean a tag in `join("-", [for t in var.tags : "${user}${t}"])`.
+            inner_loops = [inner for inner in use.enclosing_loops if inner is not loop]
+            if any(reads_loop(index.node, inner) for inner in inner_loops):
+                return None
+            codes[use.span()] = index.text if is_position else f"{keys.code}[{index.text}]"
+    return one_line(with_replaced(key, codes))
 
 
-def by_list_position(fix: Fix | None, context: NodeContext, source: Expression) -> Fix | None:
-    """Lets "Update all references" apply a fix that takes the block's positions from the list in its `for_each`.
+def by_list_position(fix: Fix | None, module: Module, block: Declaration | None) -> Fix | None:
+    """Marks a fix that takes a block's positions from its list. "Update all references" applies it if they fit."""
+    return warn_about_positions(for_update(fix), list_positions(module, block))
 
-    The fix stays manual if a `moved` block shows other positions, because a reader may then get another instance.
+
+def warn_about_positions(fix: Fix | None, positions: Positions) -> Fix | None:
+    """Leaves a fix to the author, with a warning, if it takes positions that don't fit the `moved` blocks.
+
+    A reader may then get another instance.
     For example, `["blue", "green"]` doesn't have the old positions if `x[0]` has moved to `x["green"]`.
     """
-    return fix if moves_at(context, source).is_shifted_in_list else for_update(fix)
+    if fix is None or positions is Positions.FIT:
+        return fix
+    return manual(fix.with_warnings([Caveat.LIST_ORDER]))
 
 
 def indexable_keys(context: NodeContext, source: Expression) -> KeyList | None:
@@ -106,7 +119,3 @@ def indexable_keys(context: NodeContext, source: Expression) -> KeyList | None:
     block = whole_block(context, source)
     keys = old_key_list(context.module, block) if block else None
     return keys if keys and keys.key_steps is not None else None
-
-
-def moves_at(context: NodeContext, source: Expression) -> Moves:
-    return moves_of(context.module, whole_block(context, source))

@@ -15,7 +15,7 @@ from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.flat_list import flat_list_fixes
 from splat_ls.lint.fixes.indexes import with_keys, with_moved_index
-from splat_ls.lint.fixes.keep_order import list_fixes, loop_for_moves
+from splat_ls.lint.fixes.keep_order import Members, list_fixes, members_of
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
@@ -143,20 +143,21 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
         yield first_element(context, skipped.collection_code, steps)
     if block:
         yield from with_known_keys(context, skipped.collection_code, block, steps)
-    yield guessed_strings(context, _all_elements_code(skipped, block, each_steps))
+    members = _members(skipped, block, each_steps)
+    yield members.warn(guessed_strings(context, members.code))
 
 
 def all_elements(skipped: SkippedKey, block: Declaration | None, steps: str) -> Iterator[Fix | None]:
     """Yields the candidates that apply `steps` to every element, such as `x[*].id` if `steps` is `.id`."""
     context = skipped.context
-    every = _all_elements_code(skipped, block, steps)
+    members = _members(skipped, block, steps)
     # For `[x.id]`, offer `x[*].id` without the outer brackets.
     # Don't let `--unsafe` apply that, because the author may have meant a single instance, such as `[x[0].id]`.
-    yield for_update(without_brackets(context, every))
+    yield members.warn(for_update(without_brackets(context, members.code)))
     if context.is_in_string:
-        yield from string_fixes(context, every)
+        yield from map(members.warn, string_fixes(context, members.code))
     elif _has_count(block):
-        yield as_unsafe(replace_node(context, every))
+        yield as_unsafe(replace_node(context, members.code))
     else:
         yield from list_fixes(context, skipped.collection, steps)
 
@@ -238,8 +239,8 @@ def _has_count(block: Declaration | None) -> bool:
     return block is not None and block.repetition is Repetition.COUNT
 
 
-def _all_elements_code(skipped: SkippedKey, block: Declaration | None, steps: str) -> str:
-    return loop_for_moves(skipped.context, skipped.collection, steps) or f"{_as_list(skipped, block)}[*]{steps}"
+def _members(skipped: SkippedKey, block: Declaration | None, steps: str) -> Members:
+    return members_of(skipped.context, skipped.collection, steps, _as_list(skipped, block))
 
 
 def _as_list(skipped: SkippedKey, block: Declaration | None) -> str:

@@ -2,11 +2,14 @@
 
 The list in a `for_each` only suggests which key an old index had. A move from `x[0]` to `x["green"]` states it.
 Such a move also shows that `x` once had `count`, and so that other code may rely on the old order of its instances.
+
+`list_positions` says whether the list has that old order. Every fix that takes the list's positions follows its answer.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from enum import IntEnum
 from functools import partial
 
 from splat_ls.base.record import Record, field, replace
@@ -18,7 +21,18 @@ from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import AttributeContext
-from splat_ls.terraform.semantic.references import number_of, split_address
+from splat_ls.terraform.semantic.references import canonical, number_of, split_address
+
+
+class Positions(IntEnum):
+    """Whether the positions in a block's list are the indexes that its instances had with `count`, best first."""
+
+    FIT = 0
+    """Nothing shows otherwise. A fix may say that it keeps the order, and "Update all references" applies it."""
+    IN_DOUBT = 1
+    """A fix that takes the positions gets a warning, and is left to the author."""
+    WRONG = 2
+    """No fix takes the positions."""
 
 
 class Moves(Record):
@@ -26,34 +40,67 @@ class Moves(Record):
 
     keys: Mapping[int, str] = field(default_factory=dict)
     """The new key of each old index, in the order of the indexes."""
-    has_old_order: bool = False
-    """Whether the block had `count`, and the list in its `for_each` may have several keys to keep in order."""
-    contradicts_values: bool = False
-    """Whether `values` lists the instances in another order than `count` did."""
-    contradicts_list: bool = False
-    """Whether the literal list in `for_each` has the moved keys in another order than `count` did."""
-    is_shifted_in_list: bool = False
-    """Whether the literal list in `for_each` has a key at a later position than its old index."""
     disputed_indexes: frozenset[int] = frozenset()
     """The indexes at which the list in `for_each` doesn't have the key of the old instance."""
+    positions: Positions = Positions.FIT
+    has_old_order: bool = False
+    """Whether the list in `for_each` once served a `count`, and may have several keys to keep in order."""
+    values_may_reorder: bool = False
+    """Whether there's a sign that `values` lists the instances in another order than `count` did."""
 
 
 def moves_of(module: Module, block: Declaration | None) -> Moves:
-    """Returns what the `moved` blocks show about `block`. They show nothing unless the block has `for_each`."""
+    """Returns what the `moved` blocks show about `block`. They show nothing unless the block has `for_each`.
+
+    A block without moves shares the old order of the other blocks over its list, because their lists may be paired.
+    For example, a data source is never moved, but its results may go into a `zipmap` with the IDs of a resource.
+    """
     if block is None or block.repetition is not Repetition.FOR_EACH:
         return Moves()
-    # Cache the result, because each fix of each reference asks, and a block can have hundreds of moves.
-    return module.cached((moves_of, block.address), partial(_moves_of, module, block.address)) or Moves()
+    own = _own_moves(module, block.address)
+    if own.keys or not module.moved_addresses:
+        return own
+    # Cache the groups, because each fix of each block without moves would otherwise visit every moved block.
+    by_list = module.cached(_moved_blocks_by_list, partial(_moved_blocks_by_list, module)) or {}
+    neighbors = [_own_moves(module, address) for address in by_list.get(_list_identity(module, block), ())]
+    ordered = [moves for moves in neighbors if moves.has_old_order]
+    worst = max(ordered, key=lambda moves: moves.positions, default=own)
+    return replace(worst, keys={}, disputed_indexes=frozenset())
+
+
+def list_positions(module: Module, block: Declaration | None) -> Positions:
+    """Returns what the `moved` blocks show about the positions in the list that gives `block` its keys."""
+    return moves_of(module, block).positions
+
+
+def old_key_list(module: Module, block: Declaration) -> KeyList | None:
+    """Returns the list that a block's keys come from, unless its positions are wrong."""
+    return None if list_positions(module, block) is Positions.WRONG else key_list(module, block)
 
 
 def values_keeps_order(module: Module, block: Declaration) -> bool:
     """Returns whether `values` is known to list a block's instances in the order that they had with `count`."""
-    return has_sorted_keys(module, block) and not moves_of(module, block).contradicts_values
+    return has_sorted_keys(module, block) and not moves_of(module, block).values_may_reorder
 
 
-def old_key_list(module: Module, block: Declaration) -> KeyList | None:
-    """Returns the list that a block's keys come from, unless the moves show that `count` had another order."""
-    return None if moves_of(module, block).contradicts_list else key_list(module, block)
+def values_keeps_index(module: Module, block: Declaration, index: int) -> bool:
+    """Returns whether `values` has the order of a block's moves, with the instance that had `index` at that index."""
+    moved = moves_of(module, block).keys
+    if index not in moved or not _is_sorted(list(moved.values())):
+        return False
+    # Count the keys without a move too, because a new key shifts the keys that sort after it.
+    known = {*moved.values(), *(possible_keys(module, block.address).names or ())}
+    for plan in module.all_plans:
+        known.update(instances_of(plan, block).names or ())
+    return sorted(known).index(moved[index]) == index
+
+
+def moves_disagree(module: Module, one: Declaration | None, other: Declaration | None) -> bool:
+    """Returns whether the moves of two blocks give one index different keys, or one key different indexes."""
+    ours = moves_of(module, one).keys
+    theirs = moves_of(module, other).keys
+    their_indexes = {key: index for index, key in theirs.items()}
+    return any(theirs.get(index, key) != key or their_indexes.get(key, index) != index for index, key in ours.items())
 
 
 def listed_keys(keys: KeyList) -> list[str | None]:
@@ -67,32 +114,71 @@ def listed_keys(keys: KeyList) -> list[str | None]:
     return [member.data if isinstance(member.data, str) and not member.is_secret else None for member in members]
 
 
-def _moves_of(module: Module, address: str) -> Moves:
+def _moved_blocks_by_list(module: Module) -> dict[object, list[str]]:
+    """Returns the addresses of the blocks that have moves, by their `_list_identity`."""
+    by_list: dict[object, list[str]] = {}
+    for address in sorted(module.moved_addresses):
+        block = module.declaration(address)
+        if block and (identity := _list_identity(module, block)):
+            by_list.setdefault(identity, []).append(address)
+    return by_list
+
+
+def _list_identity(module: Module, block: Declaration) -> object:
+    """Returns a key that's equal for all blocks whose keys come from one list. None for a block without a list."""
+    keys = key_list(module, block)
+    return canonical(module, keys.source.node) if keys else None
+
+
+def _own_moves(module: Module, address: str) -> Moves:
+    # Cache the result, because each fix of each reference asks, and a block can have hundreds of moves.
+    return module.cached((_own_moves, address), partial(_read_moves, module, address)) or Moves()
+
+
+def _read_moves(module: Module, address: str) -> Moves:
     block = module.declaration(address)
     moved = _moved_keys(module, address)
     if block is None or not moved:
         return Moves()
-    in_old_order = list(moved.values())
     is_shifted = _is_shifted(instances_of(module, block).names or (), moved)
-    moves = Moves(moved, contradicts_values=is_shifted or in_old_order != sorted(in_old_order))
+    values_reorders = is_shifted or not _is_sorted(list(moved.values()))
     keys = key_list(module, block)
     if keys is None:
-        return moves
+        return Moves(moved, values_may_reorder=values_reorders)
 
-    # Only a list that's the same for every caller can contradict the old order, because the moves may be written for
-    # another list than the default. For example, a caller may pass `["b", "a"]` for a default of `["a", "b"]`.
     literal = listed_keys(keys)
-    positions = _positions(literal)
-    new_positions = [positions[key] for key in in_old_order if key in positions]
+    positions = _judge_positions(module, keys, moved)
+    # `values` isn't proved right if only a default or tfvars list is wrong, because a caller may pass more keys.
+    # For example, moves of "a" and "b" rule out a default of `["b", "a"]`, but not a caller's `["a", "b", "0"]`.
+    is_wrong_in_plans = positions is Positions.WRONG and not any(literal)
     # One instance has no order. Examples are `toset([var.stage])` and `toset(var.on ? ["this"] : [])`.
     has_one_key = len(literal) == 1 or len(possible_keys(module, address).names or ()) == 1
-    return replace(
-        moves,
-        has_old_order=not has_one_key,
-        contradicts_list=new_positions != sorted(new_positions),
-        is_shifted_in_list=_is_shifted(literal, moved),
+    return Moves(
+        moved,
         disputed_indexes=_disputed_indexes(module, keys, moved),
+        positions=positions,
+        has_old_order=not has_one_key,
+        values_may_reorder=values_reorders or is_wrong_in_plans,
     )
+
+
+def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) -> Positions:
+    """Compares the list `keys` with the moves of its block."""
+    in_old_order = list(moved.values())
+    # A literal list is the same for every caller, so two of its keys in another order are proof.
+    literal = listed_keys(keys)
+    literal_positions = _positions(literal)
+    if not _is_sorted([literal_positions[key] for key in in_old_order if key in literal_positions]):
+        return Positions.WRONG
+
+    # A plan's list only counts if it has all moved keys, because the moves may be for another environment.
+    complete = [listed for listed in _positions_in_plans(module, keys) if listed.keys() >= {*in_old_order}]
+    if complete and not any(_is_sorted([listed[key] for key in in_old_order]) for listed in complete):
+        # Such a list is no proof, because the moves may be written for a list that we don't see.
+        # For example, a caller may pass `["b", "a"]` for a default of `["a", "b"]`.
+        # But sorted moves suggest that the old code sorted the list, as in `sort(var.zones)[count.index]`.
+        return Positions.WRONG if _is_sorted(in_old_order) else Positions.IN_DOUBT
+    return Positions.IN_DOUBT if _is_shifted(literal, moved) else Positions.FIT
 
 
 def _moved_keys(module: Module, address: str) -> dict[int, str]:
@@ -140,9 +226,8 @@ def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str]) -
     disputed = {index for index, key in moved.items() if key not in literal and surely_meant(key, literal)}
     old_indexes = {key: index for index, key in moved.items()}
     confirmed = set()
-    for plan in module.all_plans:
-        source = AttributeContext(plan, keys.source.placed).context_of(keys.source.node)
-        for key, position in _positions(listed_keys(replace(keys, source=source))).items():
+    for listed in _positions_in_plans(module, keys):
+        for key, position in listed.items():
             index = old_indexes.get(key)
             if index == position:
                 confirmed.add(position)
@@ -151,6 +236,17 @@ def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str]) -
     # One environment that agrees with a move is enough, because the others may not have the moved key at all.
     # For example, `x[var.zones[0]]` works in every region, but `x["eu-west-1a"]` only in one.
     return frozenset(disputed - confirmed)
+
+
+def _positions_in_plans(module: Module, keys: KeyList) -> Iterator[dict[str, int]]:
+    """Yields the `_positions` of the list `keys` in each environment's plan."""
+    for plan in module.all_plans:
+        source = AttributeContext(plan, keys.source.placed).context_of(keys.source.node)
+        yield _positions(listed_keys(replace(keys, source=source)))
+
+
+def _is_sorted(items: list[str] | list[int]) -> bool:
+    return items == sorted(items)
 
 
 def _positions(listed: Sequence[str | None]) -> dict[str, int]:

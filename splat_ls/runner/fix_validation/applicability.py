@@ -63,7 +63,7 @@ def _count_reordered_lists(code: NodeContext) -> int:
         if not code.contains(reference):
             continue
         moves = moves_of(code.module, whole_block(reference, node))
-        if moves.contradicts_values and lists_by_key(reference):
+        if moves.values_may_reorder and lists_by_key(reference):
             count += 1
     return count
 

@@ -59,7 +59,7 @@ from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, owner_address, tfvars_address
 from splat_ls.terraform.index.environments import ENVIRONMENTS
-from splat_ls.terraform.index.module_index import ADDRESSES, bare_mention, mention, move_dependency
+from splat_ls.terraform.index.module_index import ADDRESSES, MOVED_ADDRESSES, bare_mention, mention, move_dependency
 from splat_ls.terraform.index.overrides import is_replaced
 from splat_ls.terraform.index.sources import Files, Sources, presence_dependency
 from splat_ls.terraform.index.template_file import TEMPLATES, TemplateFile
@@ -208,6 +208,12 @@ class Module:
             last_steps = [node.steps[-1] for node, _ in placed.attribute.traversals.get(address, ())]
             if name in map(step_name, last_steps) and not self.is_replaced(placed):
                 yield placed
+
+    @property
+    def moved_addresses(self) -> AbstractSet[str]:
+        """The addresses for which `moves_from` finds any block."""
+        self.record(MOVED_ADDRESSES)
+        return self.database.sources.index.moves.keys()
 
     def moves_from(self, address: str) -> Sequence[Block]:
         """Returns the `moved` blocks whose `from` starts with `address`."""

@@ -16,6 +16,7 @@ variable "size" { type = number }
 variable "tiers" { type = map(string) }
 variable "zones" { type = list(string) }
 variable "usual" { default = ["a", "b"] }
+variable "unsorted" { default = ["b", "a"] }
 variable "hosts" { type = list(object({ name = string, on = bool })) }
 resource "terraform_data" "x" {
   for_each = %s
@@ -25,8 +26,10 @@ resource "terraform_data" "x" {
 MAP = "var.tiers"
 LIST = "toset(var.zones)"
 DEFAULT = "toset(var.usual)"
+UNSORTED = "toset(var.unsorted)"
 LOOP = "[for k in var.zones : X[k].id]"
 VALUES = "values(X)[*].id"
+DOUBT = "if the list has the old order"
 
 
 def module(for_each, other_blocks, value):
@@ -256,7 +259,7 @@ def test_values_is_automatic_if_the_moves_show_no_other_order(for_each, keys):
     [
         ("c b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
         ("c _ b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
-        ("b a", 'manual [for k in ["c", "b", "a"] : X[k].id]'),
+        ("b a", f'manual [for k in ["c", "b", "a"] : X[k].id] ({DOUBT})'),
         ("b c a", f"manual {VALUES} (sorted by key)"),
     ],
     ids=["same", "dropped", "inserted", "swapped"],
@@ -265,8 +268,186 @@ def test_a_literal_list_only_keeps_the_order_if_the_moves_agree(keys, first):
     assert menu('toset(["c", "b", "a"])', moves(keys), "X[*].id")[0] == first
 
 
-def test_a_default_does_not_contradict_the_moves():
-    assert menu(DEFAULT, moves("b a"), "X[*].id")[0] == "update [for k in var.usual : X[k].id] (keeps the order)"
+def test_the_order_in_which_the_moves_are_written_does_not_matter():
+    backwards = moved("X[1]", 'X["a"]') + moved("X[0]", 'X["b"]')
+    assert menu(MAP, backwards, "X[*].id")[0] == f"manual {VALUES} (sorted by key)"
+
+
+def test_a_fix_that_leaves_a_sorted_list_as_it_is_gets_no_warning_about_the_order():
+    assert menu(MAP, moves("b a"), f'join(",", [{VALUES}])')[0] == f"unsafe {VALUES} (without the brackets)"
+
+
+TAKES_POSITIONS = [
+    "X[*].id",
+    "[X[*].id]",
+    "[X.id]",
+    '"IDs: ${X[*].id}"',
+    '"IDs: ${X.id}"',
+    '["${X[*].id}/32"]',
+    'join(",", X.id)',
+    "X.input.nics.ip",
+    "X.*.input.nics[var.size]",
+    "X[count.index].id",
+    "X.*.id[count.index]",
+    "element(X[*].id, count.index)",
+]
+
+
+def fixes_with(code, for_each, other_blocks, value):
+    finding, *_ = check(module(for_each, other_blocks, value))
+    return [fix for fix in finding.menu if code in fix.replacement]
+
+
+@pytest.mark.parametrize("value", TAKES_POSITIONS)
+def test_positions_in_doubt_get_a_warning(value):
+    fitting = fixes_with("var.usual", DEFAULT, moves("a b"), value)
+    assert fitting
+    assert not any(DOUBT in fix.title for fix in fitting)
+
+    in_doubt = fixes_with("var.usual", DEFAULT, moves("b a"), value)
+    assert [fix.replacement for fix in in_doubt] == [fix.replacement for fix in fitting]
+    for fix in in_doubt:
+        assert DOUBT in fix.advice()
+        assert "keeps the order" not in fix.title
+        assert not fix.applicability.is_opt_in
+
+
+@pytest.mark.parametrize("value", TAKES_POSITIONS)
+def test_wrong_positions_leave_values_to_the_author(value):
+    assert fixes_with("var.unsorted", UNSORTED, moves("a b"), value) == []
+    with_values = fixes_with("values(", UNSORTED, moves("a b"), value)
+    assert with_values
+    assert not any(fix.applicability.is_opt_in for fix in with_values)
+
+
+@pytest.mark.parametrize(
+    ("keys", "environments", "advice"),
+    [
+        ("b a", [], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["a"]'], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["b", "new", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["a", "b"]', '["b", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["a", "b"]'], f"`{LOOP}` ({DOUBT})"),
+        ("b a", ['["a", "b"]', '["c"]'], f"`{LOOP}` ({DOUBT})"),
+        ("a b", ['["b", "a"]'], f"`{VALUES}` (sorted by key)"),
+        ("a b", ['["b", "a"]', '["a", "b"]'], f"`{LOOP}` (keeps the order)"),
+    ],
+)
+def test_only_the_lists_with_all_moved_keys_count(splat_ls, keys, environments, advice):
+    files = {f"{number}.tfvars": f"zones = {zones}\n" for number, zones in enumerate(environments)}
+    splat_ls.write({"main.tf": module(LIST, moves(keys), "X[*].id"), **files})
+    assert spelled_out(f"help: Use {advice}\n") in splat_ls("check").out
+
+
+def test_a_move_confirms_one_position_of_a_list_in_doubt():
+    def repair(index):
+        text = module("toset(var.more)", moves("a c b") + 'variable "more" { default = ["a", "b", "c", "d"] }', index)
+        (finding,) = check(text)
+        return finding.advice.title.replace(ADDRESS, "X")
+
+    assert repair("X[0].id") == "Use `X[var.more[0]].id`"
+    assert repair("X[1].id") == 'Use `X["c"].id`'
+    assert repair("X[3].id") == f"Use `X[var.more[3]].id` ({DOUBT})"
+
+
+@pytest.mark.parametrize("value", ["X[*].id", "X", "[for o in X : o.id]", "[for i, o in X : i]"])
+@pytest.mark.parametrize(("keys", "fixed"), [("a b", 2), ("b a", 1)], ids=["fit", "in doubt"])
+def test_an_update_only_takes_positions_that_fit(keys, fixed, value):
+    text = module(DEFAULT, moves(keys) + 'output "first" { value = X[0].id }\n', value)
+    update = broken_references(module_of(text), ADDRESS, tests={})
+    assert (update.fixed, update.total) == (fixed, 2)
+
+
+def test_a_trigger_keeps_its_brackets_and_its_loop_in_doubt():
+    watcher = 'resource "terraform_data" "watcher" { triggers_replace = [X[*].id] }\n'
+    (finding,) = check(module(DEFAULT, moves("b a") + watcher, "1"))
+    assert finding.advice.title == spelled_out(f"Use `[for k in var.usual : X[k].id]` ({DOUBT})")
+    assert finding.advice.original == spelled_out("X[*].id")
+
+
+def neighbor(for_each, keys):
+    """Returns another block, and a move for each of the words in `keys`."""
+    block = f'resource "terraform_data" "y" {{ for_each = {for_each} }}\n'
+    return block + moves(keys).replace("X", "terraform_data.y")
+
+
+@pytest.mark.parametrize(
+    ("for_each", "other_blocks", "first"),
+    [
+        (LIST, neighbor(LIST, "b"), f"update {LOOP} (keeps the order)"),
+        (LIST, neighbor("var.size > 0 ? toset(var.zones) : []", "b"), f"update {LOOP} (keeps the order)"),
+        (LIST, neighbor("toset(local.z)", "b") + "locals { z = var.zones }", f"update {LOOP} (keeps the order)"),
+        ("terraform_data.y", neighbor(LIST, "b"), f"update {LOOP} (keeps the order)"),
+        (
+            LIST,
+            neighbor(LIST, "b") + 'output "y" { value = keys(terraform_data.y) }',
+            f"update {LOOP} (keeps the order)",
+        ),
+        (LIST, neighbor(LIST, "b") + 'output "x" { value = keys(X) }', f"manual {VALUES} (sorted by key)"),
+        (LIST, neighbor(DEFAULT, "b"), f"manual {VALUES} (sorted by key)"),
+        (LIST, neighbor(LIST, ""), f"manual {VALUES} (sorted by key)"),
+        (DEFAULT, neighbor(DEFAULT, "b a"), f"manual [for k in var.usual : X[k].id] ({DOUBT})"),
+        (UNSORTED, neighbor(UNSORTED, "a b"), f"manual {VALUES} (sorted by key)"),
+        (
+            UNSORTED,
+            neighbor(UNSORTED, "a b") + moves("b a"),
+            "update [for k in var.unsorted : X[k].id] (keeps the order)",
+        ),
+        (MAP, neighbor(MAP, "b a"), f"unsafe {VALUES}"),
+    ],
+)
+def test_blocks_over_one_list_share_their_old_order(for_each, other_blocks, first):
+    assert menu(for_each, other_blocks, "X[*].id")[0] == first
+
+
+def test_a_block_does_not_share_its_moved_keys():
+    assert first_replacement(LIST, neighbor('{ for z in var.zones : "y-${z}" => z }', "y-b"), "X[0].id") == (
+        "X[var.zones[0]].id"
+    )
+
+
+@pytest.mark.parametrize(("old", "new"), [("moved", "removed"), ("var.zones", "var.usual"), ("y[0]", "z[0]")])
+def test_editing_another_block_over_the_list_updates_the_repair(tmp_path, old, new):
+    editor = Editor(tmp_path)
+    main = editor.open("main.tf", module(LIST, "", "X[*].id"))
+    assert "values(" in main.findings[0]["message"]
+    other = editor.open("other.tf", neighbor(LIST, "b"))
+    assert "[for k in var.zones" in main.findings[0]["message"]
+    other.replace(old, new)
+    assert "values(" in main.findings[0]["message"]
+    other.replace(new, old)
+    assert "[for k in var.zones" in main.findings[0]["message"]
+
+
+SWITCHED = "var.size > 1 ? { a = 1, b = 2 } : { a = 1 }"
+
+
+@pytest.mark.parametrize(
+    ("for_each", "keys", "value", "first"),
+    [
+        (SWITCHED, "a b", "element(X[*].id, 1)", VALUES),
+        (SWITCHED, "_ b", "element(X[*].id, 1)", VALUES),
+        (MAP, "a b", "element(X.*.id, 1)", VALUES),
+        (UNSORTED, "a b", "element(X[*].id, 1)", VALUES),
+        (LIST, "b a", "element(X[*].id, 1)", "X[element(var.zones, 1)].id"),
+        (SWITCHED, "a b", "element(X[*].id, 0)", 'X["a"].id'),
+        (SWITCHED, "a b", "X.*.id[1]", 'X["b"].id'),
+        (SWITCHED, "b a", "element(X[*].id, 1)", 'X["a"].id'),
+        ("{ a = 1, b = 2 }", "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        (MAP, "a _ c", "element(X[*].id, 2)", 'X["c"].id'),
+        (MAP, "b a c", "element(X[*].id, 2)", 'X["c"].id'),
+        ("var.size > 1 ? { a = 1, b = 2, c = 3 } : {}", "b c", "element(X[*].id, 1)", 'X["c"].id'),
+    ],
+)
+def test_element_keeps_wrapping_around_if_values_has_the_order_of_the_moves(for_each, keys, value, first):
+    assert first_replacement(for_each, moves(keys), value) == first
+
+
+def test_a_sensitive_list_gives_no_literal_key():
+    watcher = 'resource "terraform_data" "watcher" {\n  lifecycle { replace_triggered_by = [X[0]] }\n}\n'
+    findings = check(module('toset([sensitive("hunter2"), "b"])', watcher, "1"))
+    assert "wrong-instance-key" in [finding.code for finding in findings]
+    assert not [fix for finding in findings for fix in finding.menu if "hunter2" in fix.replacement]
 
 
 @pytest.mark.parametrize("loop", ["[for i, o in X : i]", "[for o in X : o.id]"])
@@ -278,6 +459,7 @@ def test_an_update_leaves_a_loop_whose_old_order_is_lost(loop):
 
 
 NODES = '{ for i in range(var.size) : "node-${i}" => i }'
+LOWER = "{ for zone in var.zones : lower(zone) => zone }"
 
 
 @pytest.mark.parametrize(
@@ -291,12 +473,20 @@ NODES = '{ for i in range(var.size) : "node-${i}" => i }'
         (
             '{ for i in range(1, var.size) : "node-${i}" => i }',
             "X[count.index].id",
-            '[for i in range(1, var.size) : X["node-${i}"]][count.index].id',
+            'X["node-${range(1, var.size)[count.index]}"].id',
         ),
         (
             '{ for i, o in var.hosts : "${o.name}-${i}" => o }',
             "X[count.index].id",
-            '[for i, o in var.hosts : X["${o.name}-${i}"]][count.index].id',
+            'X["${var.hosts[count.index].name}-${count.index}"].id',
+        ),
+        (LOWER, "X[count.index].id", "X[lower(var.zones[count.index])].id"),
+        (LOWER, "X[count.index % 2].id", "X[lower(var.zones[count.index % 2])].id"),
+        (LOWER, "[for zone in range(2) : X[zone].id]", "X[lower(var.zones[zone])].id"),
+        (
+            '{ for z in var.zones : join("-", [for t in var.usual : "${z}${t}"]) => z }',
+            "[for t in range(2) : X[t].id]",
+            '[for z in var.zones : X[join("-", [for t in var.usual : "${z}${t}"])]][t].id',
         ),
         (
             '{ for i, o in var.hosts : "web-${i}" => o if o.on }',
@@ -310,7 +500,9 @@ def test_a_position_among_built_keys(for_each, value, repair):
 
 
 def test_a_position_in_a_list_that_the_moves_contradict_is_left_to_the_author():
-    assert menu('toset(["c", "b"])', moves("b"), "X[count.index].id") == ['manual X[["c", "b"][count.index]].id']
+    assert menu('toset(["c", "b"])', moves("b"), "X[count.index].id") == [
+        f'manual X[["c", "b"][count.index]].id ({DOUBT})'
+    ]
     assert menu('toset(["c", "b"])', moves("b c"), "X[count.index].id") == [
         "manual values(X)[count.index].id (sorted by key)"
     ]
