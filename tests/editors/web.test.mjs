@@ -183,6 +183,11 @@ function blockSiteData() {
 }
 
 /** Runs in the page. */
+function turnStorageOff() {
+  Object.defineProperty(globalThis, "sessionStorage", { value: null });
+}
+
+/** Runs in the page. */
 function fillStorage() {
   Storage.prototype.setItem = () => {
     throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
@@ -954,6 +959,7 @@ test("restoring the text that's shown leaves the history alone", async (context)
 for (const [problem, breakBrowser] of Object.entries({
   "site data is blocked": blockSiteData,
   "the storage is full": fillStorage,
+  "`sessionStorage` is null": turnStorageOff,
   "the browser has no Navigation API": () => delete globalThis.navigation,
 })) {
   test(`the menu offers the typed texts if ${problem}`, async (context) => {

@@ -19,10 +19,10 @@ export function removeStored(key: string): void {
   tabStorage()?.removeItem(key);
 }
 
-/** Returns undefined if the user has blocked site data. */
+/** Returns undefined if the user has blocked site data, or has turned the storage off. */
 function tabStorage(): Storage | undefined {
   try {
-    return sessionStorage;
+    return sessionStorage ?? undefined; // Despite its type, `sessionStorage` is null where it's turned off.
   } catch {
     return undefined;
   }
