@@ -32,7 +32,9 @@ function examples() {
   const files = readdirSync("examples").sort().map((file) => `examples/${file}`);
   return [...files, "../../tests/examples/main.tf"].map((path) => {
     const words = path.startsWith("examples/") ? path.slice("examples/00-".length, -".tf".length).replaceAll("-", " ") : "find mistakes in a module";
-    return { name: words[0].toUpperCase() + words.slice(1), text: readFileSync(path, "utf8").trim() };
+    // Use the editor's line breaks, because the page recognizes an example by its text. Git may write CRLF on Windows.
+    const text = readFileSync(path, "utf8").replaceAll("\r\n", "\n").trim();
+    return { name: words[0].toUpperCase() + words.slice(1), text };
   });
 }
 

@@ -79,26 +79,36 @@ async function pickExample(opened, name) {
   await opened.waitForFunction((text) => document.querySelector(".cm-content").innerText !== text, oldText);
 }
 
-const typedEntriesOf = (opened) => opened.getByRole("group", { name: "Restore what you typed" }).getByRole("button");
+const copiesOf = (opened) => opened.getByRole("group", { name: "Restore earlier code" }).getByRole("button");
 
-/** Picks a typed text from the menu, by default the newest one. Waits until the editor shows `text`. */
-async function restore(opened, text, index = 0) {
+/** Opens the menu, and unfolds its older copies. */
+async function showAllCopies(opened) {
   await buttonOf(opened, "Examples").click();
-  await typedEntriesOf(opened).nth(index).click({ timeout: 5000 });
+  const older = opened.getByText(/^\d+ older$/);
+  if (await older.isVisible()) {
+    await older.click();
+  }
+}
+
+/** Picks a copy from the menu, by default the newest one. Waits until the editor shows `text`. */
+async function restore(opened, text, index = 0) {
+  await showAllCopies(opened);
+  await copiesOf(opened).nth(index).click({ timeout: 5000 });
   await waitForText(opened, text);
 }
 
-/** Returns the lines that the menu shows for each typed text. */
-async function typedLabels(opened) {
-  await buttonOf(opened, "Examples").click();
-  const labels = await typedEntriesOf(opened).allInnerTexts();
+/** Returns the size and the line that the menu shows for each copy. */
+async function copyLabels(opened) {
+  await showAllCopies(opened);
+  const labels = await copiesOf(opened).allInnerTexts();
   await opened.keyboard.press("Escape");
   return labels.map((label) => label.split("\n"));
 }
 
-/** Checks that the menu offers exactly `texts`, by restoring each. */
-async function checkTypedTexts(opened, texts) {
-  const labels = await typedLabels(opened);
+/** Picks an example. Then checks that the menu offers exactly `texts`, by restoring each. */
+async function checkCopiesAfterExample(opened, texts) {
+  await pickExample(opened, "Join inner lists");
+  const labels = await copyLabels(opened);
   assert.equal(labels.length, texts.length, JSON.stringify(labels));
   for (const [index, text] of texts.entries()) {
     await restore(opened, text, index);
@@ -107,26 +117,33 @@ async function checkTypedTexts(opened, texts) {
 
 /** Pastes `text` over the selection. One Undo takes back exactly one paste. */
 async function paste(opened, text) {
-  await editorOf(opened).evaluate((editor, pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", pasted);
-    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
-  }, text);
+  await opened.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await opened.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);
+  await editorOf(opened).press("ControlOrMeta+V");
+}
+
+async function pasteOverAll(opened, text) {
+  await editorOf(opened).press("ControlOrMeta+A");
+  await paste(opened, text);
+}
+
+async function typeOverAll(opened, text) {
+  await editorOf(opened).press("ControlOrMeta+A");
+  await opened.keyboard.type(text);
+}
+
+/** Fills the menu with `count` copies, and leaves the editor empty. Returns the copies, newest first. */
+async function makeCopies(opened, count) {
+  const texts = Array.from({ length: count }, (_, number) => `number = ${number}`);
+  for (const text of [...texts, ""]) {
+    await setText(opened, text);
+  }
+  return texts.reverse();
 }
 
 async function append(opened, text) {
   await editorOf(opened).press("ControlOrMeta+End");
   await paste(opened, text);
-}
-
-/** Types `text` over an example, and goes Back. Then picks another example, which removes `text` from the history. */
-async function typeAndDropFromHistory(opened, text) {
-  const start = await editorOf(opened).locator(".cm-line").allTextContents();
-  await pickExample(opened, "Filter a list");
-  await setText(opened, text);
-  await opened.goBack();
-  await waitForText(opened, start.join("\n"));
-  await pickExample(opened, "Find a typo");
 }
 
 /** Waits until the editor shows exactly `text`. */
@@ -580,8 +597,7 @@ test("a reload keeps the text while the browser ignores changes of the address",
 test("a text that's too large for a link gets a notice, and survives a reload", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
   const comments = randomBytes(1_700_000).toString("base64").replace(/.{1,100}/g, "# $&\n");
-  await editorOf(own).press("ControlOrMeta+A");
-  await paste(own, `${comments}last = 1`);
+  await pasteOverAll(own, `${comments}last = 1`);
   await own.getByText("This text is too large for a link.").waitFor();
   await own.reload();
   await editorOf(own).press("ControlOrMeta+End");
@@ -628,7 +644,7 @@ for (const [route, keys] of Object.entries({
 
 test("the menu closes when Tab leaves its last entry, and the focus moves on", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
+  await makeCopies(own, 1);
   await buttonOf(own, "Examples").press("Enter");
   for (const label of await own.locator("#examples button:visible").allInnerTexts()) {
     await own.keyboard.press("Tab");
@@ -650,299 +666,231 @@ test("the menu closes with a click on its button while an entry has the focus", 
 
 test("the menu offers typed text that Back and another example have removed from the history", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
+  await pickExample(own, "Filter a list");
+  await setText(own, HOSTS);
+  await own.goBack();
   await waitForText(own, FIRST_EXAMPLE);
-  await typeAndDropFromHistory(own, HOSTS);
-  await restore(own, HOSTS);
+  await checkCopiesAfterExample(own, [HOSTS]);
 });
 
-test("the menu keeps the typed text through examples, Undo, Redo, links, Back, Forward and a reload", async (context) => {
-  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
-  await waitForText(own, "a = 1");
-  await typeAndDropFromHistory(own, HOSTS);
-  await buttonOf(own, "Undo").click();
-  await waitForText(own, "a = 1");
-  await buttonOf(own, "Redo").click();
-  await pickExample(own, "Get one id");
-  await pickExample(own, "Find a typo");
-  await own.goto(ADDRESS + linkTo("b = 1"));
-  await waitForText(own, "b = 1");
-  await own.goBack();
-  await waitForText(own, TYPO_EXAMPLE);
-  await own.goForward();
-  await waitForText(own, "b = 1");
-  await own.reload();
-  await waitForText(own, "b = 1");
-  await restore(own, HOSTS);
+test("the menu offers pasted code without a fix that was undone", async (context) => {
+  const own = await openOwnPage(context, "");
+  await pasteOverAll(own, HOSTS);
+  await own.locator("#all li button", { hasText: "Legacy splat" }).click();
+  await buttonOf(own, "local.hosts[*].id").click();
+  await waitForText(own, HOSTS.replace(".*", "[*]"));
+  await editorOf(own).press("ControlOrMeta+Z");
+  await checkCopiesAfterExample(own, [HOSTS]);
 });
+
+test("the menu offers pasted code after five other texts were typed over it", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await pasteOverAll(own, HOSTS);
+  const attempts = [1, 2, 3, 4, 5].map((number) => `attempt = ${number}`);
+  for (const attempt of attempts) {
+    await typeOverAll(own, attempt);
+  }
+  await checkCopiesAfterExample(own, [...attempts.reverse(), HOSTS]);
+});
+
+test("the menu offers pasted code as it was before `[` was typed over it", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await pasteOverAll(own, HOSTS);
+  await typeOverAll(own, "[");
+  await checkCopiesAfterExample(own, [`[${HOSTS}]`, HOSTS]);
+});
+
+for (const [route, leave] of Object.entries({
+  Back: (own) => own.goBack(),
+  Forward: (own) => own.goForward(),
+  "a link in the address bar": (own) => own.goto(ADDRESS + linkTo(TYPO_EXAMPLE)),
+  "another page": (own) => own.goto(`${ADDRESS}ThirdPartyNotices.txt`).then(() => own.goto(ADDRESS + linkTo(TYPO_EXAMPLE))),
+})) {
+  test(`the menu offers code that was left for ${route}`, async (context) => {
+    const own = await openOwnPage(context, linkTo(TYPO_EXAMPLE), NO_SERVER);
+    await pickExample(own, "Get all ids");
+    await pickExample(own, "Find a typo");
+    await own.goBack();
+    await waitForText(own, FIRST_EXAMPLE);
+    await setText(own, HOSTS);
+    await leave(own);
+    await waitForText(own, TYPO_EXAMPLE);
+    await checkCopiesAfterExample(own, [HOSTS]);
+  });
+}
+
+test("a reload makes a copy, which later edits don't change", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await setText(own, HOSTS);
+  await own.reload();
+  await append(own, " # more");
+  await checkCopiesAfterExample(own, [`${HOSTS} # more`, HOSTS]);
+});
+
+for (const [edit, keys, texts] of [
+  ["deleting all lines makes a copy", ["ControlOrMeta+A", "Delete"], [HOSTS]],
+  ["undoing the paste of all lines makes a copy", ["ControlOrMeta+Z"], [HOSTS]],
+  ["deleting most lines makes a copy", ["ControlOrMeta+Home", "End", "ControlOrMeta+Shift+End", "Delete"], [HOSTS]],
+  ["deleting one line makes no copy", ["ArrowUp", "ControlOrMeta+Shift+K"], [HOSTS.replace(/ {2}ids.*\n/, "")]],
+]) {
+  test(edit, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await pasteOverAll(own, HOSTS);
+    for (const key of keys) {
+      await own.keyboard.press(key);
+    }
+    await checkCopiesAfterExample(own, texts);
+  });
+}
 
 test("the menu offers an example once it's been edited", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
-  await pickExample(own, "Find a typo");
-  await editorOf(own).press("ControlOrMeta+End");
-  await own.keyboard.type(" # mine");
-  await pickExample(own, "Get one id");
-  await restore(own, `${TYPO_EXAMPLE} # mine`);
+  const own = await openOwnPage(context, linkTo(TYPO_EXAMPLE), NO_SERVER);
+  await append(own, " # mine");
+  await checkCopiesAfterExample(own, [`${TYPO_EXAMPLE} # mine`]);
 });
 
-test("the menu offers typed text with its fixes, but no example that's only been fixed", async (context) => {
-  const own = await openOwnPage(context, "");
-  await setText(own, HOSTS);
-  await own.reload();
-  await buttonOf(own, "local.hosts[*].id").click();
-  await pickExample(own, "Get all ids with for_each");
-  await buttonOf(own, "values(aws_subnet.private)[*].id").click();
+test("the menu offers no example that's only been fixed, even after Undo, Redo, Back and a reload", async (context) => {
+  const own = await openOwnPage(context, linkTo(TYPO_EXAMPLE));
+  const fixed = TYPO_EXAMPLE.replace("nmae", "name");
+  await own.locator("#here li button").first().click();
+  await waitForText(own, fixed);
+  await buttonOf(own, "Convert to a for expression").press("Enter");
+  await own.locator(".cm-line", { hasText: "[for " }).waitFor();
   await buttonOf(own, "Undo").click();
   await buttonOf(own, "Redo").click();
-  await restore(own, HOSTS.replace(".*", "[*]"));
+  await pickExample(own, "Get one id");
+  await own.goBack();
+  await own.locator(".cm-line", { hasText: "[for " }).waitFor();
+  await own.reload();
+  await checkCopiesAfterExample(own, []);
 });
 
-test("the menu keeps the typed text when the editor is emptied", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
-  await editorOf(own).press("ControlOrMeta+A");
-  await own.keyboard.press("Delete");
-  await own.keyboard.press("Enter");
-  await restore(own, HOSTS);
+test("the menu offers an edited example with its fix", async (context) => {
+  const own = await openOwnPage(context, linkTo(`${TYPO_EXAMPLE} # mine`));
+  await own.locator("#here li button").first().click();
+  await checkCopiesAfterExample(own, [`${TYPO_EXAMPLE.replace("nmae", "name")} # mine`]);
 });
 
-test("the menu offers typed text that Undo has brought back", async (context) => {
+test("the menu offers each text once, and no scrap", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
-  await setText(own, "z");
-  while ((await editorOf(own).innerText()) !== HOSTS) {
-    await buttonOf(own, "Undo").click();
+  for (const text of ["number = 1", HOSTS, "number = 1", "var.", `${" ".repeat(20)}z`]) {
+    await pasteOverAll(own, text);
   }
-  await pickExample(own, "Find a typo");
-  await checkTypedTexts(own, ["z", HOSTS]);
+  await checkCopiesAfterExample(own, ["number = 1", HOSTS]);
 });
 
-test("the menu keeps the typed text when Undo goes back to an example", async (context) => {
+test("the menu offers the newest 20 copies", async (context) => {
   const own = await openOwnPage(context, "", NO_SERVER);
+  const texts = await makeCopies(own, 21);
+  assert.deepEqual(await copyLabels(own), texts.slice(0, 20).map((text) => ["1 line", text]));
+});
+
+test("restoring the oldest of 20 copies keeps that copy, and the text that it replaces", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  await makeCopies(own, 20);
+  await setText(own, "replaced = 1");
+  await restore(own, "number = 0", 19);
+  const labels = await copyLabels(own);
+  assert.deepEqual(labels.slice(0, 2), [["1 line", "replaced = 1"], ["1 line", "number = 0"]]);
+});
+
+test("an entry shows its size, and a line that sets it apart from the examples and the other copies", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  for (const text of [
+    `${TYPO_EXAMPLE}\n# mine`,
+    FIRST_EXAMPLE.replace("list.", "list. Really?"),
+    'locals {\n  region = "eu"\n  title  = "<b>"\n}',
+    'locals {\n  region = "eu"\n  title  = "<i>"\n}',
+    'names = ["😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀", "a"]',
+    'names = ["😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀😀", "b"]',
+    "",
+  ]) {
+    await setText(own, text);
+  }
+  assert.deepEqual(await copyLabels(own), [
+    ["1 line", '…😀😀😀😀😀😀😀😀😀😀😀😀", "b"]'],
+    ["1 line", '…😀😀😀😀😀😀😀😀😀😀😀😀", "a"]'],
+    ["4 lines", 'title = "<i>"'],
+    ["4 lines", 'title = "<b>"'],
+    ["10 lines", "…ement of a list. Really?"],
+    ["6 lines", "# mine"],
+  ]);
+});
+
+for (const [version, key, value, texts] of [
+  ["0.20.0", "splat-ls typed text", HOSTS, [HOSTS]],
+  [
+    "0.21.0",
+    "splat-ls typed texts v2",
+    String.raw`[{"session":0.25,"text":"z"},{"session":0.5,"text":"a = 1\nb = \"ü\""},{"session":0.5,"text":"a = 1"},{"session":0,"text":"z"}]`,
+    ["z", 'a = 1\nb = "ü"', "a = 1"],
+  ],
+]) {
+  test(`the menu still offers what version ${version} has stored`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await own.evaluate((item) => sessionStorage.setItem(item.key, item.value), { key, value });
+    await own.reload();
+    await append(own, " # mine");
+    await own.reload();
+    await checkCopiesAfterExample(own, [`${FIRST_EXAMPLE} # mine`, ...texts]);
+  });
+}
+
+test("a copy that doesn't fit in the storage doesn't cost the others after a reload", async (context) => {
+  const own = await openOwnPage(context, "", NO_SERVER);
+  const large = `# ${"large ".repeat(20)}`.trim();
+  await own.evaluate((text) => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (value.includes(text)) {
+        throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
+      }
+      setItem.call(this, key, value);
+    };
+  }, large);
+  for (const text of ["earlier = 1", large, "later = 123", ""]) {
+    await setText(own, text);
+  }
+  assert.deepEqual(await copyLabels(own), [["1 line", "later = 123"], ["1 line", large], ["1 line", "earlier = 1"]]);
+  await own.reload();
+  await checkCopiesAfterExample(own, ["later = 123", "earlier = 1"]);
+});
+
+for (const [problem, breakBrowser] of Object.entries({
+  "site data is blocked": blockSiteData,
+  "the storage is full": fillStorage,
+  "`sessionStorage` is null": turnStorageOff,
+})) {
+  test(`the menu offers the copies if ${problem}`, async (context) => {
+    const own = await openOwnPage(context, "", NO_SERVER);
+    await own.addInitScript(breakBrowser);
+    await own.reload();
+    await setText(own, "earlier = 1");
+    await setText(own, HOSTS);
+    await checkCopiesAfterExample(own, [HOSTS, "earlier = 1"]);
+  });
+}
+
+test("Undo and Back lead to the text that a copy has replaced", async (context) => {
+  const own = await openOwnPage(context, linkTo(HOSTS), NO_SERVER);
   await pickExample(own, "Find a typo");
-  await editorOf(own).press("ControlOrMeta+End");
-  await own.keyboard.insertText(" # mine");
+  await restore(own, HOSTS);
   await buttonOf(own, "Undo").click();
   await waitForText(own, TYPO_EXAMPLE);
-  await restore(own, `${TYPO_EXAMPLE} # mine`);
-});
-
-test("pasted code is still offered after Back and a space in another example, also after a reload", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await waitForText(own, FIRST_EXAMPLE);
-  await typeAndDropFromHistory(own, HOSTS);
-  await editorOf(own).press("ControlOrMeta+End");
-  await own.keyboard.press("Space");
-  await own.reload();
-  await checkTypedTexts(own, [`${TYPO_EXAMPLE} `, HOSTS]);
-});
-
-test("the menu offers one text for each of the last five starts from an example or a link", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  for (const name of ["a", "b", "c"]) {
-    await pickExample(own, "Find a typo");
-    await editorOf(own).press("ControlOrMeta+End");
-    await own.keyboard.type(` # ${name}`);
-    await own.goto(ADDRESS + linkTo(`${name} = 1`));
-    await waitForText(own, `${name} = 1`);
-    await append(own, "2");
-  }
-  await checkTypedTexts(own, ["c = 12", `${TYPO_EXAMPLE} # c`, "b = 12", `${TYPO_EXAMPLE} # b`, "a = 12"]);
-});
-
-for (const [route, comeBack] of Object.entries({
-  "the menu": (own) => restore(own, HOSTS, 1),
-  Back: (own) => own.goBack(),
-  "Back and a reload": (own) => own.goBack().then(() => own.reload()),
-  Undo: (own) => buttonOf(own, "Undo").dblclick(),
-})) {
-  test(`typing continues a text that ${route} led back to, and moves it to the top`, async (context) => {
-    const own = await openOwnPage(context, "", NO_SERVER);
-    await setText(own, HOSTS);
-    await pickExample(own, "Find a typo");
-    await append(own, " # mine");
-    await comeBack(own);
-    await waitForText(own, HOSTS);
-    await append(own, " # more");
-    await checkTypedTexts(own, [`${HOSTS} # more`, `${TYPO_EXAMPLE} # mine`]);
-  });
-}
-
-test("pasting over all of a typed text keeps that text, and the same text is offered once", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  for (const text of ["a = 1", HOSTS, "a = 1"]) {
-    await editorOf(own).press("ControlOrMeta+A");
-    await paste(own, text);
-  }
-  await checkTypedTexts(own, ["a = 1", HOSTS]);
-});
-
-test("typing that passes through an earlier text keeps that text", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, "a = 1");
-  await setText(own, "a = ");
-  await own.keyboard.type("12");
-  await checkTypedTexts(own, ["a = 12", "a = 1"]);
-});
-
-test("Undo and Redo change no typed text, also across examples", async (context) => {
-  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
-  await append(own, "2");
-  await append(own, "3");
-  await pickExample(own, "Find a typo");
-  await append(own, " # b");
-  await append(own, "c");
-  const labels = await typedLabels(own);
-  for (const button of [...Array(5).fill("Undo"), ...Array(4).fill("Redo")]) {
-    await buttonOf(own, button).click();
-    assert.deepEqual(await typedLabels(own), labels);
-  }
-  await checkTypedTexts(own, [`${TYPO_EXAMPLE} # bc`, "a = 123"]);
-});
-
-test("the menu offers the lines that Undo has brought back after a longer paste", async (context) => {
-  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
-  await append(own, "\nb = [2, 3]");
-  await own.keyboard.press("Shift+Home");
-  await paste(own, HOSTS);
-  await buttonOf(own, "Undo").click();
-  await pickExample(own, "Find a typo");
-  await checkTypedTexts(own, ["a = 1\nb = [2, 3]", `a = 1\n${HOSTS}`]);
-});
-
-for (const [outcome, pastes, texts] of [
-  ["keeps the text that was undone back to a link", ["2"], ["a = 1!", "a = 12"]],
-  ["keeps the undone lines", ["2", `\n${HOSTS}`], ["a = 12!", `a = 12\n${HOSTS}`]],
-  ["adds no entry for one undone word", ["2", " typo"], ["a = 12!"]],
-]) {
-  test(`typing after Undo ${outcome}`, async (context) => {
-    const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
-    for (const text of pastes) {
-      await append(own, text);
-    }
-    await buttonOf(own, "Undo").click();
-    await append(own, "!");
-    await checkTypedTexts(own, texts);
-  });
-}
-
-test("much undoing and typing in one text doesn't push out the others", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
-  await pickExample(own, "Find a typo");
-  for (const digit of "123456") {
-    await append(own, digit);
-    await append(own, " # two words");
-    await buttonOf(own, "Undo").click();
-  }
-  await checkTypedTexts(own, [`${TYPO_EXAMPLE}123456 # two words`, `${TYPO_EXAMPLE}12345 # two words`, HOSTS]);
-});
-
-for (const [edit, key, texts] of [
-  ["deleted", "Delete", [HOSTS]],
-  ["typed over", "z", [HOSTS, "locals {z"]],
-]) {
-  test(`the menu offers lines that were ${edit}, once Undo has brought them back`, async (context) => {
-    const own = await openOwnPage(context, "", NO_SERVER);
-    await setText(own, HOSTS);
-    for (const press of ["ControlOrMeta+Home", "End", "ControlOrMeta+Shift+End", key, "ControlOrMeta+Z"]) {
-      await own.keyboard.press(press);
-    }
-    await checkTypedTexts(own, texts);
-  });
-}
-
-test("an entry names its example, and shows the lines that set it apart", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await append(own, " # mine");
-  await pickExample(own, "Get all ids");
-  await editorOf(own).press("ControlOrMeta+Home");
-  await own.keyboard.press("End");
-  await own.keyboard.type(" Really?");
-  await pickExample(own, "Get all ids");
-  await editorOf(own).press("ControlOrMeta+Home");
-  await own.keyboard.press("ControlOrMeta+Shift+K");
-  await setText(own, 'locals {\n  region = "eu"\n  title  = "<b>"\n  size   = 1\n}');
-  await setText(own, 'locals {\n  region = "eu"\n  title  = "<b>"\n  size   = 2\n}');
-  assert.deepEqual(await typedLabels(own), [
-    ["Your code, 5 lines", "size = 2", 'region = "eu"'],
-    ["Your code, 5 lines", "size = 1", 'region = "eu"'],
-    ["Get all ids, edited", "# A splat gets an attribute of every element of a list."],
-    ["Get all ids, edited", "…ement of a list. Really?"],
-    ["Get all ids, edited", "} # mine"],
-  ]);
-  assert.match(await own.locator("#examples del").textContent(), /^# A splat/);
-});
-
-test("an entry still names a short example if most of its lines are edited", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, TYPO_EXAMPLE.replace("nmae", "name").replace("web", "app"));
-  const [[title]] = await typedLabels(own);
-  assert.equal(title, "Find a typo, edited");
-});
-
-test("the text that version 0.20.0 kept is still offered", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await own.evaluate((text) => sessionStorage.setItem("splat-ls typed text", text), HOSTS);
-  await own.reload();
-  await append(own, " # mine");
-  await own.reload();
-  await checkTypedTexts(own, [`${FIRST_EXAMPLE} # mine`, HOSTS]);
-});
-
-test("a text that doesn't fit in the storage doesn't cost the earlier ones after a reload", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, HOSTS);
-  await own.evaluate(fillStorage);
-  await setText(own, "a = 1");
-  await checkTypedTexts(own, ["a = 1", HOSTS]);
-  await own.reload();
-  await checkTypedTexts(own, [HOSTS]);
-});
-
-test("on a phone, a long line doesn't widen the menu beyond the screen", async (context) => {
-  const phone = await openOwnPage(context, "", { ...NO_SERVER, device: PHONE });
-  await setText(phone, `name = "${"long".repeat(50)}"`);
-  await buttonOf(phone, "Examples").tap();
-  const { x, width, height } = await typedEntriesOf(phone).boundingBox({ timeout: 5000 });
-  assert.ok(x >= 0 && x + width <= PHONE.viewport.width, "The entry is wider than the screen.");
-  assert.ok(height < 60, "The line wraps.");
-});
-
-test("restored text can be edited, and Undo and Back lead to the text that it replaced", async (context) => {
-  const own = await openOwnPage(context, "", NO_SERVER);
-  await setText(own, "a = 1");
-  await own.goto(ADDRESS + linkTo("b = 1"));
-  await waitForText(own, "b = 1");
-  await restore(own, "a = 1");
-  await buttonOf(own, "Undo").click();
-  await waitForText(own, "b = 1");
-  await restore(own, "a = 1");
-  await editorOf(own).press("End");
-  await own.keyboard.type("2");
+  await restore(own, HOSTS);
   await own.goBack();
-  await waitForText(own, "b = 1");
-  await restore(own, "a = 12");
+  await waitForText(own, TYPO_EXAMPLE);
 });
 
-test("restoring keeps the texts that Forward leads to, also after a reload", async (context) => {
-  const own = await openOwnPage(context, linkTo("a = 1"), NO_SERVER);
+test("restoring after Back keeps the text that Forward led to in the menu", async (context) => {
+  const own = await openOwnPage(context, linkTo(HOSTS), NO_SERVER);
   await pickExample(own, "Find a typo");
-  await setText(own, "b = 1");
-  await pickExample(own, "Find a typo");
-  await setText(own, "c = 1");
-  await pickExample(own, "Find a typo");
-  async function goBackThrough(texts) {
-    for (const text of texts) {
-      await own.goBack();
-      await waitForText(own, text);
-    }
-  }
-  await goBackThrough(["c = 1", "b = 1", "a = 1"]);
-  await own.reload();
-  await waitForText(own, "a = 1");
-  await restore(own, "c = 1");
-  await goBackThrough([TYPO_EXAMPLE, "c = 1", "b = 1", "a = 1"]);
+  await pickExample(own, "Get one id");
+  await setText(own, "forward = 1");
+  await own.goBack();
+  await waitForText(own, TYPO_EXAMPLE);
+  await restore(own, HOSTS, 1);
+  await checkCopiesAfterExample(own, [HOSTS, "forward = 1"]);
 });
 
 test("restoring the text that's shown leaves the history alone", async (context) => {
@@ -956,44 +904,39 @@ test("restoring the text that's shown leaves the history alone", async (context)
   await waitForText(own, TYPO_EXAMPLE);
 });
 
-for (const [problem, breakBrowser] of Object.entries({
-  "site data is blocked": blockSiteData,
-  "the storage is full": fillStorage,
-  "`sessionStorage` is null": turnStorageOff,
-  "the browser has no Navigation API": () => delete globalThis.navigation,
-})) {
-  test(`the menu offers the typed texts if ${problem}`, async (context) => {
-    const own = await openOwnPage(context, "", NO_SERVER);
-    await own.evaluate(breakBrowser);
-    await setText(own, "older = 1");
-    await typeAndDropFromHistory(own, HOSTS);
-    await checkTypedTexts(own, [HOSTS, "older = 1"]);
-  });
-}
-
-test("each tab offers its own typed text, and none before typing", async (context) => {
+test("each tab offers its own copies, and none before typing", async (context) => {
   const profile = await browser.newContext();
   context.after(() => profile.close());
   const first = await openPage("", { ...NO_SERVER, profile });
-  await setText(first, "a = 1");
-  const second = await openPage(linkTo("b = 1"), { ...NO_SERVER, profile });
+  await setText(first, HOSTS);
+  await pickExample(first, "Find a typo");
+  const second = await openPage("", { ...NO_SERVER, profile });
   await pickExample(second, "Find a typo");
   await buttonOf(second, "Examples").click();
-  assert.ok(await second.getByText("Restore what you typed").isHidden());
-  await second.keyboard.press("Escape");
-  await setText(second, "c = 1");
-  await pickExample(first, "Find a typo");
-  await restore(first, "a = 1");
+  assert.ok(await second.getByText("Restore earlier code").isHidden());
+  await restore(first, HOSTS);
 });
 
-test("on a phone, the typed text is offered without scrolling", async (context) => {
-  const phone = await openOwnPage(context, "", { ...NO_SERVER, device: PHONE });
-  await waitForText(phone, FIRST_EXAMPLE);
-  await typeAndDropFromHistory(phone, HOSTS);
+test("on a phone, a long line doesn't widen the menu beyond the screen", async (context) => {
+  const phone = await openOwnPage(context, linkTo(`name = "${"long".repeat(50)}"`), { ...NO_SERVER, device: PHONE });
+  await pickExample(phone, "Find a typo");
   await buttonOf(phone, "Examples").tap();
-  const { x, y, width, height } = await typedEntriesOf(phone).boundingBox({ timeout: 5000 });
-  await phone.touchscreen.tap(x + width / 2, y + height / 2);
-  await waitForText(phone, HOSTS);
+  const { x, width, height } = await copiesOf(phone).boundingBox({ timeout: 5000 });
+  assert.ok(x >= 0 && x + width <= PHONE.viewport.width, "The entry is wider than the screen.");
+  assert.ok(height < 60, "The line wraps.");
+});
+
+test("on a phone, the menu opens with the newest of 20 copies and the first examples in view", async (context) => {
+  const phone = await openOwnPage(context, "", { ...NO_SERVER, device: PHONE });
+  await makeCopies(phone, 20);
+  await showAllCopies(phone);
+  await buttonOf(phone, "Find mistakes in a module").tap(); // This scrolls to the end of the menu.
+  await buttonOf(phone, "Examples").tap();
+  const menu = await phone.locator("#examples").boundingBox();
+  const newest = await copiesOf(phone).first().boundingBox();
+  const example = await buttonOf(phone, "Filter a list").boundingBox();
+  assert.ok(newest.y >= menu.y, "The newest copy is above the menu.");
+  assert.ok(example.y + example.height <= PHONE.viewport.height, "The fifth example is below the screen.");
 });
 
 test("on a touch screen, a fix and an example can be undone and redone", async (context) => {

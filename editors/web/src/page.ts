@@ -2,14 +2,22 @@
 
 import { isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
 import { EditorView, type ViewUpdate } from "@codemirror/view";
+import { Copies } from "./copies";
+import { type LabeledCopy, labelCopies } from "./copyLabels";
 import { createEditor, withOwnUndoHistory } from "./editor";
 import { panel } from "./panel";
 import { SavedText } from "./savedText";
-import { type Example, typedLabel } from "./typedLabel";
-import { TypedTexts } from "./typedTexts";
+
+interface Example {
+  name: string;
+  text: string;
+}
 
 /** The build puts them in. The first one is shown at the start. */
 declare const EXAMPLES: [Example, ...Example[]];
+const EXAMPLE_TEXTS = EXAMPLES.map(({ text }) => text);
+/** The menu folds the older copies away, so that the examples stay in view. */
+const UNFOLDED_COPIES = 3;
 
 const find = (selector: string): HTMLElement => document.querySelector<HTMLElement>(selector)!;
 const status = find("#status");
@@ -18,7 +26,7 @@ const copy = find("#copy");
 const notCopied = find("#not-copied");
 const linkField = find("#not-copied input") as HTMLInputElement;
 const menu = find("#examples");
-const typedGroup = find("#typed");
+const copiesGroup = find("#copies");
 const undoButton = find("#undo") as HTMLButtonElement;
 const redoButton = find("#redo") as HTMLButtonElement;
 
@@ -28,20 +36,20 @@ const saved = await SavedText.open({
   onNotice: (message) => (notice.textContent = message),
   onNavigation: (text) => withOwnUndoHistory(view, () => show(text)),
 });
-const typed = new TypedTexts();
+const copies = new Copies(EXAMPLE_TEXTS);
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
   panel(find("aside"), find("#here"), find("#all")),
   EditorView.updateListener.of(afterUpdate),
-  typed.extension(),
+  copies.extension(),
 ]);
+addEventListener("pagehide", () => copies.keep(view.state.doc.toString()));
 
 function show(text: string): void {
   view.dispatch({
     changes: { from: 0, to: view.state.doc.length, insert: text },
     selection: { anchor: 0 },
     scrollIntoView: true,
-    effects: typed.shownByPage(text),
     annotations: isolateHistory.of("full"),
   });
 }
@@ -132,29 +140,40 @@ for (const { name, text } of EXAMPLES) {
 
 menu.addEventListener("beforetoggle", ({ newState }) => {
   if (newState === "open") {
-    listTypedTexts();
+    listCopies();
+  } else {
+    // Scroll back before the menu closes, because a closed menu can't scroll, and reopens at its old position.
+    menu.scrollTo(0, 0);
   }
 });
 
-function listTypedTexts(): void {
-  const { texts } = typed;
-  const buttons = texts.map((text) => {
-    const button = document.createElement("button");
-    button.append(...typedLabel(text, texts, EXAMPLES));
-    button.addEventListener("click", () => restore(text));
-    return button;
-  });
-  typedGroup.replaceChildren(find("#typed legend"), ...buttons);
-  typedGroup.hidden = texts.length === 0;
+function listCopies(): void {
+  const buttons = labelCopies(copies.texts, EXAMPLE_TEXTS).map(restoreButton);
+  copiesGroup.hidden = buttons.length === 0;
+  copiesGroup.replaceChildren(find("#copies legend"), ...buttons.slice(0, UNFOLDED_COPIES));
+  const older = buttons.slice(UNFOLDED_COPIES);
+  if (older.length > 0) {
+    const summary = element("summary", `${older.length} older`);
+    copiesGroup.append(element("details", summary, ...older));
+  }
+}
+
+function restoreButton({ text, size, line }: LabeledCopy): HTMLElement {
+  const button = element("button", size, element("code", line));
+  button.addEventListener("click", () => restore(text));
+  return button;
+}
+
+function element(name: string, ...children: (Node | string)[]): HTMLElement {
+  const created = document.createElement(name);
+  created.append(...children);
+  return created;
 }
 
 async function restore(text: string): Promise<void> {
   menu.hidePopover();
-  // Add the entry at the end of the history, because a new entry drops the texts that Forward leads to.
-  if (text !== saved.text) {
-    await saved.goToLastEntry();
-  }
-  // The last entry may have the text already.
+  // Make `text` the newest copy first, because the copy of the editor's text may push out the oldest one.
+  copies.keep(text);
   if (text !== saved.text) {
     await showInNewEntry(text);
   }

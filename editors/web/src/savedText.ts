@@ -40,8 +40,6 @@ export class SavedText {
   #entry: Entry;
   #options: Options;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Resolves when the editor shows the entry that the user has last moved to. */
-  #entered = Promise.resolve();
 
   static async open(options: Options): Promise<SavedText> {
     return new SavedText(await readEntry(options.defaultText), options);
@@ -51,7 +49,7 @@ export class SavedText {
     this.#entry = entry;
     this.#options = options;
     this.#enter(entry);
-    addEventListener("popstate", () => (this.#entered = this.#followHistory()));
+    addEventListener("popstate", () => this.#followHistory());
   }
 
   get text(): string {
@@ -89,24 +87,6 @@ export class SavedText {
     await this.saveLink();
     history.pushState(null, "");
     this.#entry = { ...this.#entry, id: identifyEntry() };
-  }
-
-  /**
-   * Goes Forward to the playground's last entry, so that `addEntry` drops no text.
-   *
-   * Stays put in a browser without the Navigation API, because `history` doesn't say how many entries are ahead.
-   */
-  async goToLastEntry(): Promise<void> {
-    if (!("navigation" in globalThis) || navigation.currentEntry === null) {
-      return;
-    }
-    const ahead = navigation.entries().slice(navigation.currentEntry.index + 1);
-    const steps = ahead.filter(({ sameDocument }) => sameDocument).length;
-    if (steps > 0) {
-      history.go(steps);
-      await new Promise((resolve) => addEventListener("popstate", resolve, { once: true }));
-      await this.#entered;
-    }
   }
 
   async #followHistory(): Promise<void> {
