@@ -10,50 +10,36 @@ Source: `validate` in Terraform 0.11.14, which tests/engine/test_old_syntax.py r
 
 from __future__ import annotations
 
-from splat_ls.hcl.syntax.nodes import (
-    Expression,
-    For,
-    FullSplatStep,
-    IndexStep,
-    Interpolation,
-    Keyword,
-    Node,
-    Number,
-    Object,
-    Template,
-    Traversal,
-    Tuple,
-    Unary,
-    Variable,
-    walk,
-)
+from splat_ls.hcl.syntax import nodes
 
 
-def is_modern(value: Expression) -> bool:
+def is_modern(value: nodes.Expression) -> bool:
     """Returns whether the value of an attribute needs Terraform 0.12 or newer."""
     match value:
-        case Number() | Unary(operator="-", operand=Number()) | Keyword(name="true" | "false"):
+        case nodes.Number() | nodes.Unary(operator="-", operand=nodes.Number()) | nodes.Keyword(name="true" | "false"):
             return False
-        case Tuple(items=items):
+        case nodes.Tuple(items=items):
             return any(map(is_modern, items))
-        case Object(items=pairs):
+        case nodes.Object(items=pairs):
             return any(is_modern(pair.value) for pair in pairs)
-        case Template():
+        case nodes.Template():
             # Only look inside `${…}`, because Terraform 0.11 takes a directive for text.
             # For example, it passes `%{ for ip in ips }` on to the provider that renders the template.
-            interpolations = (part for part in walk(value) if isinstance(part, Interpolation))
-            return any(_is_modern_in_string(node) for part in interpolations for node in walk(part))
+            interpolations = (part for part in nodes.walk(value) if isinstance(part, nodes.Interpolation))
+            return any(_is_modern_in_string(node) for part in interpolations for node in nodes.walk(part))
     return True
 
 
-def _is_modern_in_string(node: Node) -> bool:
+def _is_modern_in_string(node: nodes.Node) -> bool:
     """Returns whether Terraform 0.11 refuses a node inside `"${…}"`. The node's children aren't considered."""
     match node:
-        case For() | Tuple() | Object() | Keyword(name="null") | FullSplatStep(misspelt=False):
+        case nodes.For() | nodes.Tuple() | nodes.Object() | nodes.Keyword(name="null"):
             return True
-        case Traversal(source=Variable(), steps=(*leading_steps, _)):
+        case nodes.FullSplatStep(misspelt=misspelt):
+            return not misspelt  # No release reads `x.[*]`, so that slip shows nothing.
+        case nodes.Traversal(source=nodes.Variable(), steps=(*leading_steps, _)):
             # An index has to be the last step. So `x.*.id[0]` parses, but `x[0].id` doesn't.
-            return any(isinstance(step, IndexStep) for step in leading_steps)
-        case Traversal():
+            return any(isinstance(step, nodes.IndexStep) for step in leading_steps)
+        case nodes.Traversal():
             return True  # Only a name can have steps, so `split(",", var.ids)[0]` doesn't parse.
     return False
