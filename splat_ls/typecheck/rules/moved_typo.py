@@ -164,7 +164,7 @@ def _describe(mistake: str, block: Declaration, move: Block, module: Module) -> 
     fact = f"uses {argument}" if is_repeated else f"is a single {block.noun}"
     # Advise a second block, because the state may already have the object at the impossible target.
     # For example, changing an applied `to = x[0]` to `x["a"]` would still destroy `x[0]`.
-    return f"{name} {fact}, so {mistake} destroys the object. If applied, add a second `moved` block"
+    return f"{name} {fact}, so {mistake} destroys the object. If already applied, add a second `moved` block"
 
 
 def _may_still_exist(move: Block, block: Declaration, module: Module) -> bool:
@@ -180,11 +180,8 @@ def _may_still_exist(move: Block, block: Declaration, module: Module) -> bool:
                 return index == 0 or not is_0_or_1(module, block.expression("count"))
             return index < count
         case Repetition.FOR_EACH, str(key):
-            keys = instances_of(module, block).names
-            if keys is not None:
-                return key in keys
             possible = possible_keys(module, block.address).names
-            return possible is None or key in possible
+            return instances_of(module, block).length != 0 and (possible is None or key in possible)
     return False
 
 

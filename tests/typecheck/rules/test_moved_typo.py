@@ -227,7 +227,7 @@ def test_a_key_that_a_switch_can_turn_on_is_no_typo():
 TO_INDEX = "uses `for_each`, so a move to an index"
 WITHOUT_KEY = "uses `for_each`, so a move without a key"
 SINGLE = "is a single resource, so a move to"
-DESTROYS = "destroys the object. If applied, add a second `moved` block"
+DESTROYS = "destroys the object. If already applied, add a second `moved` block"
 FINISH = "Finish changing it, or reverse the move if you've changed it back"
 
 
