@@ -9,7 +9,7 @@ Such a move also shows that `x` once had `count`, and so that other code may rel
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from enum import IntEnum
+from enum import Enum
 from functools import partial
 
 from splat_ls.base.record import Record, field, replace
@@ -24,15 +24,12 @@ from splat_ls.terraform.semantic.context import AttributeContext
 from splat_ls.terraform.semantic.references import canonical, number_of, split_address
 
 
-class Positions(IntEnum):
-    """Whether the positions in a block's list are the indexes that its instances had with `count`, best first."""
+class Positions(Enum):
+    """Whether the positions in a block's list are the indexes that its instances had with `count`."""
 
-    FIT = 0
-    """Nothing shows otherwise. A fix may say that it keeps the order, and "Update all references" applies it."""
-    IN_DOUBT = 1
-    """A fix that takes the positions gets a warning, and is left to the author."""
-    WRONG = 2
-    """No fix takes the positions."""
+    FIT = "nothing shows otherwise, so a fix may say that it keeps the order, and 'Update all references' applies it"
+    IN_DOUBT = "a fix that takes the positions gets a warning, and is left to the author"
+    WRONG = "no fix takes the positions"
 
 
 class Moves(Record):
@@ -43,34 +40,40 @@ class Moves(Record):
     disputed_indexes: frozenset[int] = frozenset()
     """The indexes at which the list in `for_each` doesn't have the key of the old instance."""
     positions: Positions = Positions.FIT
+    """What the block's own moves show. Fixes ask `list_positions`, which also covers a block without moves."""
     has_old_order: bool = False
-    """Whether the list in `for_each` once served a `count`, and may have several keys to keep in order."""
+    """Whether the list in `for_each` may have several keys, in the order that they had with `count`."""
     values_may_reorder: bool = False
     """Whether there's a sign that `values` lists the instances in another order than `count` did."""
 
 
 def moves_of(module: Module, block: Declaration | None) -> Moves:
-    """Returns what the `moved` blocks show about `block`. They show nothing unless the block has `for_each`.
-
-    A block without moves shares the old order of the other blocks over its list, because their lists may be paired.
-    For example, a data source is never moved, but its results may go into a `zipmap` with the IDs of a resource.
-    """
+    """Returns what the `moved` blocks show about `block`. They show nothing unless the block has `for_each`."""
     if block is None or block.repetition is not Repetition.FOR_EACH:
         return Moves()
-    own = _own_moves(module, block.address)
-    if own.keys or not module.moved_addresses:
-        return own
-    # Cache the groups, because each fix of each block without moves would otherwise visit every moved block.
-    by_list = module.cached(_moved_blocks_by_list, partial(_moved_blocks_by_list, module)) or {}
-    neighbors = [_own_moves(module, address) for address in by_list.get(_list_identity(module, block), ())]
-    ordered = [moves for moves in neighbors if moves.has_old_order]
-    worst = max(ordered, key=lambda moves: moves.positions, default=own)
-    return replace(worst, keys={}, disputed_indexes=frozenset())
+    # Cache the result, because each fix of each reference asks, and a block can have hundreds of moves.
+    return module.cached((moves_of, block.address), partial(_moves_of, module, block.address)) or Moves()
 
 
 def list_positions(module: Module, block: Declaration | None) -> Positions:
     """Returns what the `moved` blocks show about the positions in the list that gives `block` its keys."""
-    return moves_of(module, block).positions
+    own = moves_of(module, block)
+    if block is None or own.keys:
+        return own.positions
+    # The moves of another block only cast doubt, because the two blocks may have used the list differently.
+    # For example, only the other block may have read `sort(var.zones)[count.index]`.
+    fits = all(moves.positions is Positions.FIT for moves in _moves_over_list(module, block))
+    return Positions.FIT if fits else Positions.IN_DOUBT
+
+
+def has_old_order(module: Module, block: Declaration) -> bool:
+    """Returns whether the `moved` blocks show that the list of `block` has an order to keep.
+
+    A block without moves follows the other blocks over its list, because their results may be paired.
+    For example, a data source is never moved, but its names may go into a `zipmap` with the IDs of a resource.
+    """
+    own = moves_of(module, block)
+    return own.has_old_order if own.keys else any(moves.has_old_order for moves in _moves_over_list(module, block))
 
 
 def old_key_list(module: Module, block: Declaration) -> KeyList | None:
@@ -114,28 +117,26 @@ def listed_keys(keys: KeyList) -> list[str | None]:
     return [member.data if isinstance(member.data, str) and not member.is_secret else None for member in members]
 
 
+def _moves_over_list(module: Module, block: Declaration) -> Iterator[Moves]:
+    """Yields the moves of each block whose keys come from the same list as those of `block`."""
+    # Cache the groups, because each fix of each block without moves would otherwise visit every moved block.
+    by_list = module.cached(_moved_blocks_by_list, partial(_moved_blocks_by_list, module))
+    if by_list and (keys := key_list(module, block)):
+        for address in by_list.get(canonical(module, keys.source.node), ()):
+            yield moves_of(module, module.declaration(address))
+
+
 def _moved_blocks_by_list(module: Module) -> dict[object, list[str]]:
-    """Returns the addresses of the blocks that have moves, by their `_list_identity`."""
+    """Returns the addresses of the blocks that have moves, by the `canonical` form of their list."""
     by_list: dict[object, list[str]] = {}
-    for address in sorted(module.moved_addresses):
+    for address in module.moved_addresses:
         block = module.declaration(address)
-        if block and (identity := _list_identity(module, block)):
-            by_list.setdefault(identity, []).append(address)
+        if block and (keys := key_list(module, block)):
+            by_list.setdefault(canonical(module, keys.source.node), []).append(address)
     return by_list
 
 
-def _list_identity(module: Module, block: Declaration) -> object:
-    """Returns a key that's equal for all blocks whose keys come from one list. None for a block without a list."""
-    keys = key_list(module, block)
-    return canonical(module, keys.source.node) if keys else None
-
-
-def _own_moves(module: Module, address: str) -> Moves:
-    # Cache the result, because each fix of each reference asks, and a block can have hundreds of moves.
-    return module.cached((_own_moves, address), partial(_read_moves, module, address)) or Moves()
-
-
-def _read_moves(module: Module, address: str) -> Moves:
+def _moves_of(module: Module, address: str) -> Moves:
     block = module.declaration(address)
     moved = _moved_keys(module, address)
     if block is None or not moved:
@@ -150,14 +151,14 @@ def _read_moves(module: Module, address: str) -> Moves:
     positions = _judge_positions(module, keys, moved)
     # `values` isn't proved right if only a default or tfvars list is wrong, because a caller may pass more keys.
     # For example, moves of "a" and "b" rule out a default of `["b", "a"]`, but not a caller's `["a", "b", "0"]`.
-    is_wrong_in_plans = positions is Positions.WRONG and not any(literal)
+    is_wrong_in_plans = positions is Positions.WRONG and not (literal and all(literal))
     # One instance has no order. Examples are `toset([var.stage])` and `toset(var.on ? ["this"] : [])`.
     has_one_key = len(literal) == 1 or len(possible_keys(module, address).names or ()) == 1
     return Moves(
         moved,
         disputed_indexes=_disputed_indexes(module, keys, moved),
         positions=positions,
-        has_old_order=not has_one_key,
+        has_old_order=not has_one_key and positions is not Positions.WRONG,
         values_may_reorder=values_reorders or is_wrong_in_plans,
     )
 

@@ -67,7 +67,10 @@ def key_steps(for_each: NodeContext) -> Iterator[NodeContext]:
 def _bound_uses(attribute: AttributeContext, name: str, source: NodeContext) -> Iterator[NodeContext]:
     """Yields the uses of `name`, a variable of the loop or block that iterates over `source`. Skips shadowed uses."""
     for variable, use in attribute.nodes(Variable):
-        if variable.name != name:
+        # Skip the bare key of an object, because such a key is a string.
+        # For example, only the second `user` in `{ user = user }` is a use.
+        is_key = isinstance(use.consumer, ObjectItem) and use.consumer.key is variable
+        if variable.name != name or is_key:
             continue
         iteration = binding_iteration(use)
         if iteration and iteration.source.identity == source.identity:

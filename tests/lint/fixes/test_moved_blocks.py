@@ -339,15 +339,13 @@ def test_only_the_lists_with_all_moved_keys_count(splat_ls, keys, environments, 
     assert spelled_out(f"help: Use {advice}\n") in splat_ls("check").out
 
 
-def test_a_move_confirms_one_position_of_a_list_in_doubt():
-    def repair(index):
-        text = module("toset(var.more)", moves("a c b") + 'variable "more" { default = ["a", "b", "c", "d"] }', index)
-        (finding,) = check(text)
-        return finding.advice.title.replace(ADDRESS, "X")
-
-    assert repair("X[0].id") == "Use `X[var.more[0]].id`"
-    assert repair("X[1].id") == 'Use `X["c"].id`'
-    assert repair("X[3].id") == f"Use `X[var.more[3]].id` ({DOUBT})"
+@pytest.mark.parametrize(
+    ("index", "first"),
+    [(0, f"manual X[var.more[0]].id ({DOUBT})"), (1, 'update X["c"].id'), (3, f"manual X[var.more[3]].id ({DOUBT})")],
+)
+def test_only_a_key_that_a_move_states_needs_no_warning(index, first):
+    other_blocks = moves("a c b") + 'variable "more" { default = ["a", "b", "c", "d"] }'
+    assert menu("toset(var.more)", other_blocks, f"X[{index}].id")[0] == first
 
 
 @pytest.mark.parametrize("value", ["X[*].id", "X", "[for o in X : o.id]", "[for i, o in X : i]"])
@@ -400,6 +398,14 @@ def test_blocks_over_one_list_share_their_old_order(for_each, other_blocks, firs
     assert menu(for_each, other_blocks, "X[*].id")[0] == first
 
 
+@pytest.mark.parametrize("value", ["X[0].id", "X[count.index].id", "zipmap(var.unsorted, X[*].id)"])
+def test_the_wrong_positions_of_another_block_only_cast_doubt(value):
+    first = menu(UNSORTED, neighbor(UNSORTED, "a b"), value)[0]
+    assert first.startswith("manual ")
+    assert "var.unsorted" in first
+    assert first.endswith(f"({DOUBT})")
+
+
 def test_a_block_does_not_share_its_moved_keys():
     assert first_replacement(LIST, neighbor('{ for z in var.zones : "y-${z}" => z }', "y-b"), "X[0].id") == (
         "X[var.zones[0]].id"
@@ -434,6 +440,9 @@ SWITCHED = "var.size > 1 ? { a = 1, b = 2 } : { a = 1 }"
         (SWITCHED, "a b", "X.*.id[1]", 'X["b"].id'),
         (SWITCHED, "b a", "element(X[*].id, 1)", 'X["a"].id'),
         ("{ a = 1, b = 2 }", "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        ("merge({ a = 1, b = 2 }, var.tiers)", "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        ('setunion(["a", "b"], var.zones)', "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        ("merge({ a = 1 }, var.tiers)", "a b", "element(X[*].id, 1)", VALUES),
         (MAP, "a _ c", "element(X[*].id, 2)", 'X["c"].id'),
         (MAP, "b a c", "element(X[*].id, 2)", 'X["c"].id'),
         ("var.size > 1 ? { a = 1, b = 2, c = 3 } : {}", "b c", "element(X[*].id, 1)", 'X["c"].id'),
@@ -481,6 +490,11 @@ LOWER = "{ for zone in var.zones : lower(zone) => zone }"
             'X["${var.hosts[count.index].name}-${count.index}"].id',
         ),
         (LOWER, "X[count.index].id", "X[lower(var.zones[count.index])].id"),
+        (
+            "{ for o in var.zones : md5(jsonencode({ o = o })) => o }",
+            "X[count.index].id",
+            "X[md5(jsonencode({ o = var.zones[count.index] }))].id",
+        ),
         (LOWER, "X[count.index % 2].id", "X[lower(var.zones[count.index % 2])].id"),
         (LOWER, "[for zone in range(2) : X[zone].id]", "X[lower(var.zones[zone])].id"),
         (

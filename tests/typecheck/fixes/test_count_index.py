@@ -13,7 +13,7 @@ variable "on" { type = bool }
 variable "zones" { default = ["b", "a"] }
 variable "names" { type = list(string) }
 variable "tiers" { type = map(number) }
-variable "hosts" { type = list(object({ name = string })) }
+variable "hosts" { type = list(object({ name = string, port = number })) }
 locals { zones = toset(var.zones) }
 resource "terraform_data" "x" {
   for_each = %s
@@ -79,11 +79,12 @@ def test_the_moves_of_both_blocks_have_to_agree(argument, keys, agree):
     assert ("each.key" in (advice or "")) is agree
 
 
-def test_an_update_of_the_other_block_repairs_the_index_too():
-    text = spelled_out(MODULE % (LIST, LIST, "input = [X[count.index].id, count.index]"))
+@pytest.mark.parametrize("reference", ["X[count.index].id", "X.*.id[count.index]"])
+def test_an_update_of_the_other_block_repairs_the_index_too(reference):
+    text = spelled_out(MODULE % (LIST, LIST, f"input = [{reference}, count.index]"))
     update = broken_references(module_of(text), ADDRESS, tests={})
     assert (update.fixed, update.total) == (1, 1)
-    assert apply_edits(text, update.edits["main.tf"]) == text.replace("[count.index]", "[each.key]")
+    assert apply_edits(text, update.edits["main.tf"]) == text.replace(spelled_out(reference), f"{ADDRESS}[each.key].id")
 
 
 @pytest.mark.parametrize(
@@ -92,7 +93,10 @@ def test_an_update_of_the_other_block_repairs_the_index_too():
         (LIST, "var.zones[count.index]", "each.value", "each.key"),
         (LIST, "count.index", "index(var.zones, each.value)", "index(var.zones, each.key)"),
         ("{ for zone in var.zones : zone => zone }", "var.zones[count.index]", "each.value", "each.key"),
-        ("{ for o in var.hosts : o.name => o }", "var.hosts[count.index].name", "each.value", None),
+        ("{ for o in var.hosts : o.name => o }", "var.hosts[count.index].name", "each.value", "each.key"),
+        ("{ for o in var.hosts : o.name => o }", "element(var.hosts, count.index).name", "each.value", "each.key"),
+        ("{ for o in var.hosts : o.name => o }", "var.hosts[count.index].port", "each.value", None),
+        ("{ for o in var.hosts : o.port => o }", "var.hosts[count.index].port", "each.value", "tonumber(each.key)"),
         ("{ for i, o in var.hosts : o.name => i }", "count.index", "each.value", None),
         ("{ for i, o in var.hosts : i => o }", "var.hosts[count.index].name", "each.value", "tonumber(each.key)"),
     ],

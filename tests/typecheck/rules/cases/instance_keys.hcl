@@ -326,6 +326,7 @@ resource "terraform_data" "this" {
   for_each = { for host in var.hosts : host.name => host.port }
   input    = var.hosts[count.index].name
 #>                     ^^^^^^^^^^^ error wrong-instance-key: `count.index` only exists in a block with `count`
+#> update: Use `each.key` for the whole expression
 }
 
 resource "terraform_data" "this" {
