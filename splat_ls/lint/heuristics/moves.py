@@ -156,7 +156,7 @@ def _moves_of(module: Module, address: str) -> Moves:
     has_one_key = len(literal) == 1 or len(possible_keys(module, address).names or ()) == 1
     return Moves(
         moved,
-        disputed_indexes=_disputed_indexes(module, keys, moved),
+        disputed_indexes=_disputed_indexes(module, keys, moved, positions),
         positions=positions,
         has_old_order=not has_one_key and positions is not Positions.WRONG,
         values_may_reorder=values_reorders or is_wrong_in_plans,
@@ -219,7 +219,7 @@ def _is_shifted(listed: Sequence[str | None], moved: Mapping[int, str]) -> bool:
     return any(positions.get(key, index) > index for index, key in moved.items())
 
 
-def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str]) -> frozenset[int]:
+def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str], positions: Positions) -> frozenset[int]:
     """Returns the indexes at which the list `keys` has another key than the moves allow."""
     # A misspelled key counts too, because the author may mean a key at another position.
     # For example, a move from `x[0]` to `x["bleu"]` shows that `x[0]` isn't the "green" of `["green", "blue"]`.
@@ -236,7 +236,8 @@ def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str]) -
                 disputed.update((index, position))
     # One environment that agrees with a move is enough, because the others may not have the moved key at all.
     # For example, `x[var.zones[0]]` works in every region, but `x["eu-west-1a"]` only in one.
-    return frozenset(disputed - confirmed)
+    # That doesn't hold if the positions don't fit, because the list with all moved keys may be the one that disagrees.
+    return frozenset(disputed - confirmed if positions is Positions.FIT else disputed)
 
 
 def _positions_in_plans(module: Module, keys: KeyList) -> Iterator[dict[str, int]]:

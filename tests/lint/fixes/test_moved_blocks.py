@@ -341,11 +341,22 @@ def test_only_the_lists_with_all_moved_keys_count(splat_ls, keys, environments, 
 
 @pytest.mark.parametrize(
     ("index", "first"),
-    [(0, f"manual X[var.more[0]].id ({DOUBT})"), (1, 'update X["c"].id'), (3, f"manual X[var.more[3]].id ({DOUBT})")],
+    [(0, "update X[var.more[0]].id"), (1, 'update X["c"].id'), (3, f"manual X[var.more[3]].id ({DOUBT})")],
 )
-def test_only_a_key_that_a_move_states_needs_no_warning(index, first):
+def test_only_an_index_with_a_move_needs_no_warning(index, first):
     other_blocks = moves("a c b") + 'variable "more" { default = ["a", "b", "c", "d"] }'
     assert menu("toset(var.more)", other_blocks, f"X[{index}].id")[0] == first
+
+
+def test_a_shorter_list_confirms_no_index_of_a_list_in_doubt(splat_ls):
+    environments = {"prod.tfvars": 'zones = ["c", "a", "b"]\n', "dev.tfvars": 'zones = ["b"]\n'}
+    splat_ls.write({"main.tf": module(LIST, moves("b c a"), "X[0].id"), **environments})
+    assert spelled_out('use `X["b"].id`') in splat_ls("check --format concise").out
+
+
+def test_an_update_does_not_fall_back_on_values():
+    text = module(UNSORTED, neighbor(UNSORTED, "a b"), "[X[*].id]")
+    assert broken_references(module_of(text), ADDRESS, tests={}).fixed == 0
 
 
 @pytest.mark.parametrize("value", ["X[*].id", "X", "[for o in X : o.id]", "[for i, o in X : i]"])
@@ -442,6 +453,7 @@ SWITCHED = "var.size > 1 ? { a = 1, b = 2 } : { a = 1 }"
         ("{ a = 1, b = 2 }", "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ("merge({ a = 1, b = 2 }, var.tiers)", "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ('setunion(["a", "b"], var.zones)', "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        ("var.size > 1 ? { a = 1, b = 2 } : {}", "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ("merge({ a = 1 }, var.tiers)", "a b", "element(X[*].id, 1)", VALUES),
         (MAP, "a _ c", "element(X[*].id, 2)", 'X["c"].id'),
         (MAP, "b a c", "element(X[*].id, 2)", 'X["c"].id'),

@@ -87,6 +87,12 @@ def test_an_update_of_the_other_block_repairs_the_index_too(reference):
     assert apply_edits(text, update.edits["main.tf"]) == text.replace(spelled_out(reference), f"{ADDRESS}[each.key].id")
 
 
+def test_a_reference_by_key_does_not_show_that_the_other_block_had_count():
+    output = 'output "all" { value = X }\n'
+    text = spelled_out(MODULE % (LIST, LIST, "input = X[var.zones[count.index]].id") + output)
+    assert broken_references(module_of(text), ADDRESS, tests={}).total == 0
+
+
 @pytest.mark.parametrize(
     ("for_each", "value", "with_list", "with_block"),
     [
