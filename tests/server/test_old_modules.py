@@ -35,7 +35,7 @@ async def test_the_workspace_command_names_the_module(editor):
     await editor.run("splat-ls.fixAllInWorkspace")
     assert editor.edits == []
     assert editor.messages == [
-        f"splat-ls: {editor.root / 'main.tf'}: This module isn't fixed, because {WHY}.",
+        f"splat-ls: Skipped a module, because {WHY}. See {editor.root / 'main.tf'}.",
         "splat-ls: Nothing was fixed.",
     ]
 
