@@ -54,8 +54,10 @@ class MovedTypo(NameRule):
           to   = aws_subnet.a["wset"]  # "west"
         }
 
+    If `from` still exists, the plan fails instead.
+
     The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
-    It can't see a missing key if `from` has none either. If `from` still exists, the plan fails instead.
+    It can't see a missing key if `from` has none either.
 
     Editing such a move after it was applied can destroy the object. Add a second `moved` block from the old target to
     the right one.
