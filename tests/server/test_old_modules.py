@@ -60,3 +60,12 @@ def test_a_new_file_lifts_the_protection_until_it_is_deleted(editor, name):
     (editor.root / name).unlink()
     editor.file_changed(name)
     assert "0.11" in fix_all(file)
+
+
+def test_modern_code_counts_once_the_quoted_type_is_gone(editor):
+    file = editor.open("main.tf", OLD)
+    other = editor.open("other.tf", 'variable "zones" { type = "list" }\nlocals { size = 1 }\n')
+    other.replace("size = 1", "size = var.hosts")
+    assert "quoted type" in fix_all(file)
+    other.replace('type = "list"', "")
+    assert "[*]" in fix_all(file)
