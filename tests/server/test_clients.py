@@ -110,8 +110,8 @@ async def test_the_command_names_a_quoted_type_until_its_quotes_are_gone(tmp_pat
     editor = Editor(tmp_path)
     assert await fixed_files(editor) == []
     why = (
-        "splat-ls: Skipped a module, because a quoted type suggests Terraform 0.11. "
-        f"If the module is newer, remove the quotes. See {tmp_path / 'variables.tf'}:2."
+        "splat-ls: A quoted type suggests Terraform 0.11. "
+        f"If the module is newer, remove the quotes. Skipped the module of {tmp_path / 'variables.tf'}:2."
     )
     assert editor.messages == [why, "splat-ls: Nothing was fixed."]
     editor.open("variables.tf", 'variable "zones" {\n  type = list\n}\n')

@@ -6,7 +6,7 @@ from tests.support.editor import LITERALS, Editor
 from tests.support.folders import write
 
 OLD = 'variable "hosts" {}\noutput "ids" {\n  value = "${var.hosts.*.id}"\n}\n'
-WHY = 'the syntax suggests Terraform 0.11. If the module is newer, set `required_version` to ">= 0.12"'
+WHY = 'The syntax suggests Terraform 0.11. If the module is newer, set `required_version` to ">= 0.12"'
 
 
 @pytest.fixture
@@ -23,7 +23,7 @@ def fix_all(file):
 
 def test_the_quick_fix_stays(editor):
     file = editor.open("main.tf", OLD)
-    assert fix_all(file) == f"T{WHY[1:]}"
+    assert fix_all(file) == WHY
     assert "[*]" in file.after(file.actions(OLD.index("*"))[0])
 
 
@@ -35,7 +35,7 @@ async def test_the_workspace_command_names_the_module(editor):
     await editor.run("splat-ls.fixAllInWorkspace")
     assert editor.edits == []
     assert editor.messages == [
-        f"splat-ls: Skipped a module, because {WHY}. See {editor.root / 'main.tf'}.",
+        f"splat-ls: {WHY}. Skipped the module of {editor.root / 'main.tf'}.",
         "splat-ls: Nothing was fixed.",
     ]
 

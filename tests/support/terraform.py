@@ -66,6 +66,11 @@ def version_of(engine: str) -> str:
     return json.loads(done.stdout)["terraform_version"]
 
 
+def is_valid(folder: Path, *, engine: str) -> bool:
+    """Returns whether an engine's `validate` accepts the module in a folder, which must need no `init`."""
+    return _run(folder, "validate", engine=engine).returncode == 0
+
+
 def outputs(folder: Path, *, engine: str | None = None) -> dict:
     """Applies the module in a folder and returns the values of its outputs. `engine` overrides `binary()`."""
     for command in (["init"], ["apply", "-auto-approve", "-input=false"], ["output", "-json"]):

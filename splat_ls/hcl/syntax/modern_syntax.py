@@ -20,11 +20,15 @@ def is_modern(value: nodes.Expression) -> bool:
             return False
         case nodes.Tuple(items=items):
             return any(map(is_modern, items))
+        case nodes.Traversal(source=nodes.Tuple() as first_list, steps=(nodes.IndexStep(), *_)):
+            # An index after a list shows nothing, because Terraform 0.11 needs no comma between two lists.
+            # For example, `[["a"] ["b"]]` has two elements there.
+            return is_modern(first_list)
         case nodes.Object(items=pairs):
             return any(is_modern(pair.value) for pair in pairs)
         case nodes.Template():
             # Only look inside `${…}`, because Terraform 0.11 takes a directive for text.
-            # For example, it passes `%{ for ip in ips }` on to the provider that renders the template.
+            # For example, that release accepts the brackets in `%{ for size in [1] }`.
             interpolations = (part for part in nodes.walk(value) if isinstance(part, nodes.Interpolation))
             return any(_is_modern_in_string(node) for part in interpolations for node in nodes.walk(part))
     return True

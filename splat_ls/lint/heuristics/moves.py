@@ -149,9 +149,10 @@ def _moves_of(module: Module, address: str) -> Moves:
 
     literal = listed_keys(keys)
     positions = _judge_positions(module, keys, moved)
+    is_literal = bool(literal) and None not in literal
     # `values` isn't proved right if only a default or tfvars list is wrong, because a caller may pass more keys.
     # For example, moves of "a" and "b" rule out a default of `["b", "a"]`, but not a caller's `["a", "b", "0"]`.
-    is_wrong_in_plans = positions is Positions.WRONG and not (literal and all(literal))
+    is_wrong_in_plans = positions is Positions.WRONG and not is_literal
     # One instance has no order. Examples are `toset([var.stage])` and `toset(var.on ? ["this"] : [])`.
     has_one_key = len(literal) == 1 or len(possible_keys(module, address).names or ()) == 1
     return Moves(
@@ -236,7 +237,7 @@ def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str], p
                 disputed.update((index, position))
     # One environment that agrees with a move is enough, because the others may not have the moved key at all.
     # For example, `x[var.zones[0]]` works in every region, but `x["eu-west-1a"]` only in one.
-    # That doesn't hold if the positions don't fit, because the list with all moved keys may be the one that disagrees.
+    # No environment is enough if the positions don't fit, because the list with all moved keys may disagree.
     return frozenset(disputed - confirmed if positions is Positions.FIT else disputed)
 
 

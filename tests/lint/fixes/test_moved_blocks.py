@@ -354,6 +354,13 @@ def test_a_shorter_list_confirms_no_index_of_a_list_in_doubt(splat_ls):
     assert spelled_out('use `X["b"].id`') in splat_ls("check --format concise").out
 
 
+def test_an_update_applies_a_first_fix_that_takes_no_position():
+    other_blocks = moves("a c") + 'locals { names = ["a", "b", "c"] }\n'
+    text = module("toset(local.names)", other_blocks, "{ for i, name in local.names : name => X[i].id }")
+    update = broken_references(module_of(text), ADDRESS, tests={})
+    assert apply_edits(text, update.edits["main.tf"]) == text.replace("[i]", "[name]")
+
+
 def test_an_update_does_not_fall_back_on_values():
     text = module(UNSORTED, neighbor(UNSORTED, "a b"), "[X[*].id]")
     assert broken_references(module_of(text), ADDRESS, tests={}).fixed == 0
@@ -454,6 +461,7 @@ SWITCHED = "var.size > 1 ? { a = 1, b = 2 } : { a = 1 }"
         ("merge({ a = 1, b = 2 }, var.tiers)", "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ('setunion(["a", "b"], var.zones)', "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ("var.size > 1 ? { a = 1, b = 2 } : {}", "a b", "element(X[*].id, 1)", 'X["b"].id'),
+        ("{ for k, v in { a = 1, b = 2 } : k => v if var.size > 1 }", "a b", "element(X[*].id, 1)", 'X["b"].id'),
         ("merge({ a = 1 }, var.tiers)", "a b", "element(X[*].id, 1)", VALUES),
         (MAP, "a _ c", "element(X[*].id, 2)", 'X["c"].id'),
         (MAP, "b a c", "element(X[*].id, 2)", 'X["c"].id'),

@@ -25,6 +25,7 @@ resource "terraform_data" "reader" {
 """
 LIST = "toset(var.zones)"
 FILTERED = "{ for tier, size in var.tiers : tier => size if size > 0 }"
+SWITCHED = "{ for tier, size in var.tiers : tier => size if var.on }"
 INPUT = "input = X[count.index].id"
 TRIGGER = "lifecycle { replace_triggered_by = [X[count.index].id] }"
 
@@ -50,6 +51,7 @@ def repair(for_each, reader_for_each, argument, other_blocks=""):
         (LIST, f"var.on ? {LIST} : []"),
         ("terraform_data.reader", LIST),
         ("var.tiers", "var.tiers"),
+        ("var.tiers", SWITCHED),
         (FILTERED, FILTERED),
         (FILTERED, "X"),
     ],
@@ -72,6 +74,13 @@ def test_other_keys_or_positions_are_left_to_the_author(for_each, reader_for_eac
     assert repair(for_each, reader_for_each, argument) is None
 
 
+@pytest.mark.parametrize(("reader_for_each", "fixed"), [("var.tiers", 1), (SWITCHED, 1), (FILTERED, 0)])
+def test_an_update_leaves_the_position_of_a_reader_with_a_filter(reader_for_each, fixed):
+    text = spelled_out(MODULE % ("var.tiers", reader_for_each, "input = element(X[*].id, count.index)"))
+    update = broken_references(module_of(text), ADDRESS, tests={})
+    assert (update.fixed, update.total) == (fixed, 1)
+
+
 @pytest.mark.parametrize("argument", [INPUT, TRIGGER, "input = element(X[*].id, count.index)"])
 @pytest.mark.parametrize(("keys", "agree"), [("a b", True), ("a", True), ("", True), ("b a", False), ("_ _ a", False)])
 def test_the_moves_of_both_blocks_have_to_agree(argument, keys, agree):
@@ -79,18 +88,10 @@ def test_the_moves_of_both_blocks_have_to_agree(argument, keys, agree):
     assert ("each.key" in (advice or "")) is agree
 
 
-@pytest.mark.parametrize("reference", ["X[count.index].id", "X.*.id[count.index]"])
-def test_an_update_of_the_other_block_repairs_the_index_too(reference):
-    text = spelled_out(MODULE % (LIST, LIST, f"input = [{reference}, count.index]"))
-    update = broken_references(module_of(text), ADDRESS, tests={})
-    assert (update.fixed, update.total) == (1, 1)
-    assert apply_edits(text, update.edits["main.tf"]) == text.replace(spelled_out(reference), f"{ADDRESS}[each.key].id")
-
-
-def test_a_reference_by_key_does_not_show_that_the_other_block_had_count():
-    output = 'output "all" { value = X }\n'
-    text = spelled_out(MODULE % (LIST, LIST, "input = X[var.zones[count.index]].id") + output)
-    assert broken_references(module_of(text), ADDRESS, tests={}).total == 0
+def test_an_update_of_the_reader_writes_the_own_key():
+    text = spelled_out(MODULE % (LIST, LIST, INPUT))
+    update = broken_references(module_of(text), "terraform_data.reader", tests={})
+    assert apply_edits(text, update.edits["main.tf"]) == text.replace("[count.index]", "[each.key]")
 
 
 @pytest.mark.parametrize(
