@@ -8,6 +8,7 @@ from splat_ls.lint.rule import Rule
 from splat_ls.runner.syntax_error import InvalidSyntax
 from splat_ls.splat.rules.bracketed_splat import BracketedSplat
 from splat_ls.splat.rules.invalid_splat import InvalidSplat
+from splat_ls.splat.rules.legacy_idiom import LegacyIdiom
 from splat_ls.splat.rules.legacy_index import LegacyIndex
 from splat_ls.splat.rules.legacy_splat import LegacySplat
 from splat_ls.splat.rules.legacy_splat_index import LegacySplatIndex
@@ -58,6 +59,7 @@ RULES: Final[tuple[Rule, ...]] = (
     FailsWhenOff(),
     ListComparison(),
     LegacyIndex(),
+    LegacyIdiom(),
     IgnoredAttribute(),
     TemplateError(),
     UnknownAttribute(),

@@ -86,7 +86,7 @@ def effects_of_conversions():
         {"may_add_sensitivity": True},
     ]
     # A new field of `Conversion` may add a warning, so it has to be listed here.
-    other_fields = {"code", "assumptions", "doubt", "remark"}
+    other_fields = {"code", "assumptions", "doubt", "remark", "why_menu_only"}
     assert other_fields.union(*effects) == set(get_type_hints(Conversion))
     return {Conversion("", **effect).title_remark for effect in effects}
 

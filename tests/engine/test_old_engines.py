@@ -59,6 +59,7 @@ FORMS = [
     "@.*", "@.*.name", "@.*.name[0]", "@.*.ips.0", "@.*.ips[0][1]", "@.*.nics.0.ip", "@.*.nics[0].*.ip",
     "@.*.tags.env", "@.0.name", "@.0.ips.1", "flatten(@.*.nics).*.ip", '"${@.*.name}"', '"x-${@.*.name[0]}"',
     'join(",", @.*.name)', "element(@.*.name, 0)", 'element(concat(@.*.name, [""]), 0)',
+    'element(coalescelist(@.*.name, tolist([""])), 0)',
     # Code to convert
     "@[*]", "@[*].name", "@[*].ips[0]", "@[*].nics[*].ip", '@[*].tags["env"]', "(@[*].name)[0]",
     "[for o in @ : o.name]", "@ == null ? [] : [@.name]", "length(@) > 0 ? @[0].name : null",

@@ -59,6 +59,15 @@ def plan_errors(folder: Path) -> list[dict]:
     return errors or _errors(_run(folder, "plan", "-input=false", "-lock=false", "-json"))
 
 
+def plan_changes(folder: Path, *options: str) -> list[str]:
+    """Plans an initialized module, and returns the addresses and output names that would change. It must plan."""
+    done = _run(folder, "plan", "-input=false", "-lock=false", "-out=plan", "-no-color", *options)
+    assert not done.returncode, done.stderr[:3000]
+    plan = json.loads(_run(folder, "show", "-json", "plan").stdout)
+    changes = {change["address"]: change["change"] for change in plan.get("resource_changes", [])}
+    return [name for name, change in (changes | plan["output_changes"]).items() if change["actions"] != ["no-op"]]
+
+
 def version_of(engine: str) -> str:
     """Returns the version of an engine's command, such as `0.13.7`."""
     done = _run(Path.cwd(), "version", "-json", engine=engine)

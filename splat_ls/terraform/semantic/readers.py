@@ -132,7 +132,14 @@ def for_each_readers(attribute: AttributeContext) -> Iterator[NodeContext]:
     """Yields the value of each `for_each` that is `attribute` or reads `attribute`, also in `dynamic` blocks.
 
     OpenTofu's `enabled` counts too, because `enabled` also refuses a sensitive value. `count` doesn't.
-    The search follows locals and the arguments of module calls.
+    """
+    return (root for root in repetition_readers(attribute) if repetition_of(root.placed) is not Repetition.COUNT)
+
+
+def repetition_readers(attribute: AttributeContext) -> Iterator[NodeContext]:
+    """Like `for_each_readers`, but also yields the value of each `count`.
+
+    The search follows locals, the arguments of module calls, and an argument of `terraform_data` that's read back.
     Any output of a called module is assumed to depend on each argument of the call.
     """
     waiting = [attribute]
@@ -141,10 +148,11 @@ def for_each_readers(attribute: AttributeContext) -> Iterator[NodeContext]:
         if current.identity in seen:
             continue
         seen.add(current.identity)
-        if current.root.is_for_each or repetition_of(current.placed) is Repetition.ENABLED:
+        if current.root.is_for_each or repetition_of(current.placed):
             yield current.root
-        elif current.placed.blocks[0].type == "locals":
-            waiting += [use.attribute for use in readers(current.module, f"local.{current.placed.attribute.name}")]
+        elif address := readable_address(current.placed):
+            name = current.placed.attribute.name
+            waiting += [use.attribute for use in readers(current.module, address) if name in use.text]
         elif call := called_name(current.placed):
             waiting += [use.attribute for use in readers_in_child(current)]
             waiting += [use.attribute for use in readers(current.module, f"module.{call}")]

@@ -64,8 +64,6 @@ def titles(marked):
             "var.untyped.$0*.a[0][*].b",
             "Convert to a `for` expression (if it's a list and `var.untyped.*.a[0]` is a list)",
         ),
-        ('$0join("", aws_subnet.switch[*].id)', 'Convert to `try(aws_subnet.switch[0].id, "")` (a plan may know less)'),
-        ('$0join(",", aws_subnet.switch.*.id)', 'Convert to `try(aws_subnet.switch[0].id, "")` (a plan may know less)'),
         (
             '$0concat(aws_subnet.two[*].id, [""])[0]',
             'Convert to `try(aws_subnet.two[0].id, "")` (a plan may know less; only waits for that instance)',

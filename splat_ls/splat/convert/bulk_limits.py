@@ -1,0 +1,89 @@
+"""Decides where an old idiom may be rewritten in bulk. The code may be deployed, so no plan may change.
+
+These limits take the place of fix validation, which only notices the failures that the evaluator knows of.
+`tests/engine/test_modernized_plans.py` compares the plans in both engines.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from splat_ls.hcl.value.value import Tristate
+from splat_ls.lint.heuristics.switches import is_switch
+from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar
+from splat_ls.terraform.module.block_scope import repetition_of
+from splat_ls.terraform.module.required_version import lacks_try_function
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.readers import repetition_readers
+from splat_ls.terraform.semantic.references import whole_block
+from splat_ls.terraform.semantic.splats import Splat
+
+_PLACES: Final = frozenset({"resource", "data", "module", "locals", "output", "check"})
+"""The top-level blocks in which the plans have been compared. Providers and test files aren't among them."""
+
+
+def why_menu_only(idiom: OldIdiom, *, writes_try: bool) -> str | None:
+    """Returns why the new code for `idiom` needs the author's decision. None if every plan stays the same."""
+    context = idiom.context
+    if context.placed.blocks[0].type not in _PLACES:
+        return "No plan has been compared in this kind of block"
+    if context.enclosing_try:
+        return "The new code may change which failures `try` or `can` catches"
+    if idiom.index == "count.index" and not is_resource_argument(context):
+        return "The instance may not exist yet"
+    for splat in idiom.splats:
+        if reason := _why_no_index(splat, idiom.index):
+            return reason
+    if writes_try and (reason := _why_no_try(idiom)):
+        return reason
+    # Leave a value that decides a block's instances, because a first plan has to know that value.
+    # For example, `count = local.id != null ? 1 : 0` works if `id` is a `join`, but not if `id` is a `try`.
+    if any(repetition_readers(context.attribute)):
+        return "A `count` or `for_each` may depend on the value"
+    return None
+
+
+def is_resource_argument(context: NodeContext) -> bool:
+    """Returns whether a node is in an argument of a managed resource, outside `lifecycle`, `count` and `for_each`.
+
+    `plan -refresh-only` and `import` skip such an argument.
+    They evaluate all other code, such as locals and data sources, even before a new instance exists.
+    """
+    block_types = [block.type for block in context.placed.blocks]
+    return block_types[0] == "resource" and "lifecycle" not in block_types and not repetition_of(context.placed)
+
+
+def _why_no_index(splat: Splat, index: str) -> str | None:
+    context = splat.context
+    block = whole_block(context, splat.site.source)
+    # A module doesn't count, because `module.net[0].id` only waits for that output.
+    if block is None or block.block.type not in ("resource", "data"):
+        return "The source isn't a resource or a data source"
+    if block is context.attribute.owner:
+        return "The block refers to itself"
+    # Require a name after the star, because the engines refuse `x[0]["id"]`, but not `element(x[*], 0)["id"]`.
+    if not splat.site.each_steps:
+        return "The idiom gives a whole instance"
+    if splat.source_value.length == 0:
+        return "The block never has an instance"
+    if index == "0" and not is_switch(context.module, block):
+        return "The new code only waits for one of the instances"
+    return None
+
+
+def _why_no_try(idiom: OldIdiom) -> str | None:
+    if lacks_try_function(idiom.context.module):
+        return "The module's Terraform has no `try`"
+    for splat in idiom.splats:
+        # Only allow one name, because `try(x[0].tags.Name, "")` would hide a missing tag.
+        if len(splat.site.each_steps) > 1:
+            return "`try` would hide a missing attribute"
+        if not is_scalar(splat):
+            return "The value may be a collection, which `try` can make unknown"
+    # `coalescelist` makes its result sensitive if any argument is, but `try` doesn't.
+    # For example, `coalescelist(x[*].id, [var.token])[0]` is sensitive even if `x` is on.
+    first, *later = idiom.splats
+    is_later_sensitive = any(splat.context.value().sensitive_within is Tristate.YES for splat in later)
+    if first.context.consuming_function == "coalescelist" and (idiom.fallback_reads or is_later_sensitive):
+        return "The result may stop being sensitive"
+    return None

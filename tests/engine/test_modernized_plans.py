@@ -1,0 +1,134 @@
+"""`fix --unsafe --select legacy-idiom` changes no plan.
+
+One module has each idiom in each place, for each switch. Some combinations must stay, so the engine judges those too.
+"""
+
+from itertools import product
+from pathlib import Path
+
+import pytest
+
+from tests.support.engine import binary
+from tests.support.terraform import outputs, plan_changes, plan_errors, predecessors, write
+
+pytestmark = pytest.mark.engine
+
+SWITCHES = ["var.on ? 1 : 0", "local.off ? 0 : 1", 'var.name != "" && !var.on ? 1 : 0', "var.on ? 2 : 0"]
+IDIOMS = [
+    'join("", X.*.id)',
+    'join("-", X[*].input)',
+    'join("", X[*].triggers_replace.name)',
+    'element(concat(X.*.id, [""]), 0)',
+    'element(concat(X[*].input, tolist([""])), 0)',
+    'coalescelist(X[*].id, [""])[0]',
+    "coalescelist(X[*].id, [var.token])[0]",
+    "concat(X[*].id, [terraform_data.late.id])[0]",
+    'concat(X[*].id, terraform_data.spare[*].id, [""])[0]',
+]
+"""Idioms that work whether or not `X` has instances."""
+IDIOMS_WITH_INSTANCE = ["element(X[*].id, 0)", "element(X.*.id, count.index)"]
+PLACES = [
+    'resource "terraform_data" "NAME" {\n  triggers_replace = IDIOM\n}',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = var.on && IDIOM != ""\n}',
+    'locals { NAME = var.on ? IDIOM : "none" }\nresource "terraform_data" "NAME" { triggers_replace = local.NAME }',
+    'locals { NAME = IDIOM }\nresource "terraform_data" "NAME" { count = local.NAME != null ? 1 : 0 }',
+    'output "NAME" {\n  value     = IDIOM\n  sensitive = true\n}',
+    'module "NAME" {\n  source = "./stores"\n  id     = IDIOM\n}',
+    'module "NAME" {\n  source = "./counts"\n  id     = IDIOM\n}',
+    'check "NAME" {\n  assert {\n    condition     = IDIOM != "none"\n    error_message = "It is none."\n  }\n}',
+]
+PLACES_WITH_INSTANCE = [
+    'resource "terraform_data" "NAME" {\n  count = SWITCH\n  triggers_replace = "${IDIOM}/*"\n}',
+    """resource "terraform_data" "NAME" {
+  count = SWITCH
+  provisioner "local-exec" {
+    command     = "exit 0"
+    environment = { ID = IDIOM }
+  }
+}""",
+]
+"""Places that only exist with `X`, and that `-refresh-only` doesn't evaluate."""
+PLACES_IN_REFRESH = [
+    """resource "terraform_data" "NAME" {
+  count = SWITCH
+  lifecycle {
+    precondition {
+      condition     = IDIOM != "none"
+      error_message = "It is none."
+    }
+  }
+}""",
+    'module "NAME" {\n  source = "./stores"\n  count  = SWITCH\n  id     = IDIOM\n}',
+]
+"""Places that only exist with `X`, but that `-refresh-only` evaluates before `X` is created."""
+ENABLED = """
+resource "terraform_data" "enabled" {
+  triggers_replace = join("", terraform_data.x0[*].id)
+  lifecycle { enabled = var.on }
+}
+"""
+FILES = {
+    "variables.tf": """
+variable "on" { type = bool }
+variable "name" { default = "web" }
+variable "token" {
+  default   = "secret"
+  sensitive = true
+}
+locals { off = !var.on }
+resource "terraform_data" "late" {}
+resource "terraform_data" "spare" { count = var.on ? 0 : 1 }
+""",
+    "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { triggers_replace = var.id }\n',
+    "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
+}
+SOURCE = """resource "terraform_data" "x%d" {
+  count            = %s
+  input            = var.name
+  triggers_replace = { name = var.name }
+}"""
+
+
+def generated_module():
+    blocks = []
+    combinations = [
+        *product(IDIOMS, PLACES + PLACES_WITH_INSTANCE + PLACES_IN_REFRESH),
+        *product(IDIOMS_WITH_INSTANCE, PLACES_WITH_INSTANCE),
+    ]
+    for switch_number, switch in enumerate(SWITCHES):
+        blocks.append(SOURCE % (switch_number, switch))
+        for number, (idiom, place) in enumerate(combinations):
+            # A `count` can only test these idioms, because a plan doesn't know that the others give no null.
+            if ("!= null" in place or "counts" in place) and not idiom.startswith("join"):
+                continue
+            code = idiom.replace("X", f"terraform_data.x{switch_number}")
+            name = f"n{switch_number}_{number}"
+            blocks.append(place.replace("SWITCH", switch).replace("NAME", name).replace("IDIOM", code))
+    if "tofu" in Path(binary()).name:
+        blocks.append(ENABLED)
+    return "\n".join(blocks) + "\n"
+
+
+@pytest.mark.parametrize(("on", "flipped"), [("true", "false"), ("false", "true")])
+def test_the_first_plan_the_next_plan_and_a_refresh(splat_ls, tmp_path, on, flipped):
+    old = generated_module()
+    write(tmp_path, {**FILES, "main.tf": old})
+    splat_ls("fix --unsafe --select legacy-idiom")
+    new = splat_ls.read("main.tf")
+    assert new.count("try(") > 100
+    assert new.count('"${terraform_data.') > 15
+    assert "[count.index]" in new
+    assert splat_ls("fix --unsafe --select legacy-idiom").out == "Nothing to fix.\n"
+
+    write(tmp_path, {"terraform.tfvars": f"on = {on}\n"})
+    assert plan_errors(tmp_path) == []
+    first_plans = []
+    for text in (new, old):
+        write(tmp_path, {"main.tf": text})
+        first_plans.append((plan_changes(tmp_path), predecessors(tmp_path)))
+    assert first_plans[0] == first_plans[1]
+
+    outputs(tmp_path)
+    write(tmp_path, {"main.tf": new})
+    assert plan_changes(tmp_path) == []
+    plan_changes(tmp_path, "-refresh-only", f"-var=on={flipped}")

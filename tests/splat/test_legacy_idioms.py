@@ -1,0 +1,213 @@
+"""`fix --unsafe --select legacy-idiom` rewrites what `check --select legacy-idiom` lists, and nothing else."""
+
+import json
+
+import pytest
+
+CHECK = "check --select legacy-idiom"
+FIX = "fix --unsafe --select legacy-idiom"
+DECLARATIONS = """
+variable "on" { default = true }
+variable "id" { type = string }
+variable "token" { sensitive = true }
+variable "hosts" { type = list(object({ name = string })) }
+resource "aws_vpc" "a" { count = var.on ? 1 : 0 }
+resource "aws_vpc" "b" { count = var.on ? 0 : 1 }
+resource "aws_vpc" "never" { count = 0 }
+resource "aws_subnet" "two" { count = 2 }
+resource "other_thing" "a" { count = var.on ? 1 : 0 }
+data "aws_ami" "a" { count = var.on ? 1 : 0 }
+ephemeral "other_secret" "a" { count = var.on ? 1 : 0 }
+resource "terraform_data" "secret" {
+  count = var.on ? 1 : 0
+  input = "${var.token}!"
+}
+module "remote" {
+  source = "example.com/team/net/aws"
+  count  = var.on ? 1 : 0
+}
+"""
+CHILDREN = {
+    "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { input = var.id }\n',
+    "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
+    "returns/main.tf": 'variable "id" {}\noutput "id" { value = var.id }\n',
+}
+OUTPUT = 'output "x" {\n  value = %s\n}\n'
+RESOURCE = 'resource "aws_eip" "x" {\n  %s\n}\n'
+WITH_A = RESOURCE % "count = var.on ? 1 : 0\n  %s"
+COUNTED = 'resource "aws_eip" "counted" {\n  count = %s != null ? 1 : 0\n}\n'
+CALL = 'module "m" {\n  source = "./%s"\n  id     = %%s\n}\n'
+JOIN = 'join("", aws_vpc.a[*].id)'
+TRY = 'try(aws_vpc.a[0].id, "")'
+OWN_ELEMENT = "element(aws_subnet.two[*].id, count.index)"
+
+
+def fixed(splat_ls, text, files=None):
+    """Returns `text` after the command. Each listed idiom must be gone afterwards."""
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text, **CHILDREN, **(files or {})})
+    listed = json.loads(splat_ls(f"{CHECK} --format json").out)
+    ran = splat_ls(FIX)
+    assert ran.status == 0
+    assert ran.out.startswith(f"Fixed {len(listed)} finding" if listed else "Nothing to fix.")
+    assert splat_ls(CHECK).status == 0
+    return splat_ls.read("main.tf")
+
+
+@pytest.mark.parametrize("star", ["[*]", ".*"])
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (JOIN, TRY),
+        ('join(",", aws_vpc.a[*].id)', TRY),
+        ('element(concat(aws_vpc.a[*].id, [""]), 0)', TRY),
+        ('element(\n    concat(aws_vpc.a[*].id, [""]),\n    0,\n  )', TRY),
+        ('element(concat(aws_vpc.a[*].id, tolist([""])), 0)', TRY),
+        ('element(concat(aws_vpc.a[*].id, list("")), 0)', TRY),
+        ('coalescelist(aws_vpc.a[*].id, [""])[0]', TRY),
+        ('(concat((aws_vpc.a[*].id), ([""])))[0]', TRY),
+        ("concat(aws_vpc.a[*].id, [var.id])[0]", "try(aws_vpc.a[0].id, var.id)"),
+        ("concat(aws_vpc.a[*].enable_dns_support, [null])[0]", "try(aws_vpc.a[0].enable_dns_support, null)"),
+        ('concat(aws_vpc.a[*].id, aws_vpc.b[*].id, [""])[0]', 'try(aws_vpc.a[0].id, aws_vpc.b[0].id, "")'),
+        ("coalescelist(aws_vpc.a[*].id, aws_vpc.b[*].id)[0]", "try(aws_vpc.a[0].id, aws_vpc.b[0].id)"),
+        ("element(aws_vpc.a[*].id, 0)", "aws_vpc.a[0].id"),
+        ('join("", data.aws_ami.a[*].id)', 'try(data.aws_ami.a[0].id, "")'),
+        ('join("", other_thing.a[*].name)', 'try(other_thing.a[0].name, "")'),
+        ('join("", other_thing.a[*].role_arn)', 'try(other_thing.a[0].role_arn, "")'),
+        (f'"${{{JOIN}}}${{{JOIN}}}"', f'"${{{TRY}}}${{{TRY}}}"'),
+        ('concat(aws_vpc.b[*].id, [join("", aws_vpc.a[*].id)])[0]', f"try(aws_vpc.b[0].id, {JOIN})"),
+    ],
+)
+def test_what_an_idiom_becomes(splat_ls, old, new, star):
+    assert fixed(splat_ls, OUTPUT % old.replace("[*]", star)) == OUTPUT % new.replace("[*]", star)
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        # The value could change.
+        'join("", aws_subnet.two[*].id)',
+        'join("", aws_vpc.a[*].enable_dns_support)',
+        'join("", other_thing.a[*].project_id)',
+        'element(concat(aws_vpc.a[*].id, ["a", "b"]), 1)',
+        'concat([""], aws_vpc.a[*].id)[0]',
+        # Only the menu has these.
+        'concat(var.hosts[*].name, [""])[0]',
+        'join("", module.remote[*].id)',
+        'join("", ephemeral.other_secret.a[*].id)',
+        "element(aws_subnet.two[*].id, 0)",
+        'concat(aws_vpc.a[*].id, aws_subnet.two[*].id, [""])[0]',
+        'element(aws_vpc.a[*], 0)["id"]',
+        'join("", aws_vpc.a[*].tags.Name)',
+        'concat(other_thing.a[*].labels, [""])[0]',
+        "coalescelist(aws_vpc.a[*].id, [var.token])[0]",
+        "coalescelist(aws_vpc.a[*].id, terraform_data.secret[*].input)[0]",
+        f'try({JOIN}, "none")',
+        "length(aws_vpc.a) > 0 ? aws_vpc.a[0].id : null",
+        # The new code would be invalid, or lose a comment.
+        'join("", aws_vpc.a[*]["id"])',
+        'join("", aws_vpc.a[*].name)',
+        'false ? join("", aws_vpc.a[*].name) : ""',
+        'join("", aws_vpc.never[*].id)',
+        'join("", /* Only one. */ aws_vpc.a[*].id)',
+        # The old code fails.
+        "element(aws_vpc.b[*].id, 0)",
+        "concat(aws_vpc.a[*].id, [var.undeclared])[0]",
+        f"flatten({JOIN})",
+    ],
+)
+def test_what_stays(splat_ls, code):
+    assert fixed(splat_ls, OUTPUT % code) == OUTPUT % code
+
+
+@pytest.mark.parametrize(
+    ("place", "old", "new"),
+    [
+        (WITH_A % "name = %s", JOIN, "aws_vpc.a[0].id"),
+        (RESOURCE % 'count = var.id != "" && var.on ? 2 : 0\n  name = %s', JOIN, "aws_vpc.a[0].id"),
+        (WITH_A % 'dynamic "a" {\nfor_each = var.hosts\ncontent {\nname = %s\n}\n}', JOIN, "aws_vpc.a[0].id"),
+        (WITH_A % "name = %s", 'join("", aws_vpc.a[*].tags.Name)', "aws_vpc.a[0].tags.Name"),
+        (WITH_A % "name = %s", "concat(aws_vpc.a[*].id, [var.id])[0]", "try(aws_vpc.a[0].id, var.id)"),
+        (WITH_A % "name = %s", 'join("", aws_vpc.b[*].id)', 'try(aws_vpc.b[0].id, "")'),
+        (WITH_A % 'lifecycle {\nprecondition {\ncondition = %s != ""\n}\n}', JOIN, TRY),
+        (RESOURCE % "name = var.on ? %s : null", JOIN, TRY),
+        ('data "aws_eip" "x" {\n  count = var.on ? 1 : 0\n  name = %s\n}\n', JOIN, TRY),
+        (CALL % "stores", JOIN, TRY),
+        ('check "x" {\n  assert {\n    condition = %s != ""\n  }\n}\n', JOIN, TRY),
+        (RESOURCE % "count = 2\n  name = %s", OWN_ELEMENT, "aws_subnet.two[count.index].id"),
+        ('resource "terraform_data" "x" { input = %s }\n' + COUNTED % "length(terraform_data.x.id)", JOIN, TRY),
+        ('terraform { required_version = "~> 0.12.6" }\n' + OUTPUT, JOIN, TRY),
+    ],
+)
+def test_what_each_place_gets(splat_ls, place, old, new):
+    assert fixed(splat_ls, place % old) == place % new
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        RESOURCE % f"count = 3\n  name = {OWN_ELEMENT}",
+        f'data "aws_eip" "x" {{\n  count = 2\n  name = {OWN_ELEMENT}\n}}\n',
+        WITH_A % 'connection {\nhost = join("", aws_eip.x[*].id)\n}',
+        f'provider "aws" {{\n  profile = {JOIN}\n}}\n',
+        COUNTED % JOIN,
+        f"locals {{\n  a = {JOIN}\n  b = local.a\n}}\n" + COUNTED % "local.b",
+        f'resource "terraform_data" "x" {{ input = {JOIN} }}\n' + COUNTED % "terraform_data.x.input",
+        CALL % "counts" % JOIN,
+        CALL % "returns" % JOIN + COUNTED % "module.m.id",
+        RESOURCE % f'dynamic "a" {{\nfor_each = {JOIN} != null ? [1] : []\ncontent {{}}\n}}',
+        'terraform { required_version = "0.12.19" }\n' + OUTPUT % JOIN,
+        OUTPUT % f"{JOIN} # splat-ls: ignore[legacy-idiom]",
+    ],
+)
+def test_places_that_stay(splat_ls, text):
+    assert fixed(splat_ls, text) == text
+
+
+def test_an_idiom_stays_if_it_fails_in_one_environment(splat_ls):
+    text = OUTPUT % "element(aws_vpc.a[*].id, 0)"
+    assert fixed(splat_ls, text, {"a.tfvars": "on = true\n", "b.tfvars": "on = false\n"}) == text
+
+
+def test_a_test_file_stays(splat_ls):
+    test = f'run "a" {{\n  assert {{\n    condition = {JOIN} != ""\n  }}\n}}\n'
+    fixed(splat_ls, "", {"main.tftest.hcl": test})
+    assert splat_ls.read("main.tftest.hcl") == test
+
+
+def test_a_module_for_terraform_0_11_has_no_finding(splat_ls):
+    text = 'resource "aws_vpc" "a" { count = "${var.on ? 1 : 0}" }\n' + OUTPUT % '"${join("", aws_vpc.a.*.id)}"'
+    splat_ls.write({"main.tf": text})
+    assert splat_ls(CHECK).status == 0
+    splat_ls.write({"versions.tf": 'terraform { required_version = ">= 1.0" }\n'})
+    assert splat_ls(CHECK).status == 1
+
+
+@pytest.mark.parametrize(
+    ("settings", "command", "is_rewritten"),
+    [
+        ("", "fix --unsafe", False),
+        ("", "fix --unsafe --select splat", False),
+        ("", "fix --select legacy-idiom", False),
+        ('rules.legacy-idiom = "warning"', "fix", False),
+        ('rules.legacy-idiom = "warning"', "fix --unsafe", True),
+    ],
+)
+def test_rewriting_needs_both_the_rule_and_unsafe(splat_ls, settings, command, is_rewritten):
+    text = OUTPUT % 'join("", aws_vpc.a.*.id)'
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text, ".splat-ls.toml": settings})
+    splat_ls(command)
+    assert (splat_ls.read("main.tf") == OUTPUT % TRY) is is_rewritten
+
+
+@pytest.mark.parametrize(
+    ("code", "outline"),
+    [
+        (JOIN, 'join("", …)'),
+        ('element(concat(aws_vpc.a[*].id, [""]), 0)', "element(concat(…), 0)"),
+        ('coalescelist(aws_vpc.a[*].id, [""])[0]', "coalescelist(…)[0]"),
+        ("element(aws_vpc.a[*].id, count.index)", "element(…, count.index)"),
+    ],
+)
+def test_the_message_names_the_idiom_and_its_replacement(splat_ls, code, outline):
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": WITH_A % f"name = {code}"})
+    assert f"`{outline}` is an old idiom: use `aws_vpc.a[" in splat_ls(f"{CHECK} --format concise").out
