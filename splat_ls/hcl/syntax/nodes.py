@@ -329,6 +329,14 @@ def reads_loop(node: Node, loop: For | TemplateFor) -> bool:
     return any(mentions(node, name) for name in loop.names)
 
 
+def has_filter(loop: For) -> bool:
+    """Returns whether a loop's condition may keep only some elements, as `if host.public` does.
+
+    A condition that reads no loop variable is a switch instead, because it keeps all elements or none: `if var.on`.
+    """
+    return loop.condition is not None and reads_loop(loop.condition, loop)
+
+
 def key_name(item: ObjectItem) -> str | None:
     """Returns the key of an object's item if it's a bare word or a plain string. None for a key such as `(var.k)`."""
     return item.key.name if isinstance(item.key, Variable | Keyword) else literal_text(item.key)

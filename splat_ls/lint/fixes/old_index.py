@@ -5,7 +5,7 @@ In this file, `source` is an expression that names the whole block, and a key is
 
 from __future__ import annotations
 
-from splat_ls.hcl.syntax.nodes import Call, Expression, Traversal, Tuple, Variable, reads_loop
+from splat_ls.hcl.syntax.nodes import Call, Expression, Traversal, Tuple, Variable, has_filter, reads_loop
 from splat_ls.hcl.syntax.unparse import bracketed_step, one_line
 from splat_ls.hcl.value.display import string_code
 from splat_ls.lint.fixes.fix import Caveat, Fix, for_update, manual
@@ -76,7 +76,7 @@ def built_key(keys: KeyList, index: NodeContext) -> str | None:
     { for user in var.users : lower(user) => user }    lower(var.users[count.index])
     """
     loop = keys.loop
-    if loop is None or (loop.condition and reads_loop(loop.condition, loop)):
+    if loop is None or has_filter(loop):
         return None  # A filter may skip positions.
     assert loop.key
     key = keys.source.parent.inside(loop.key)
