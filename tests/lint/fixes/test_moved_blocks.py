@@ -472,6 +472,15 @@ def test_element_keeps_wrapping_around_if_values_has_the_order_of_the_moves(for_
     assert first_replacement(for_each, moves(keys), value) == first
 
 
+@pytest.mark.parametrize("environment", ["dev", "prod"])
+@pytest.mark.parametrize(("new_key", "first"), [("d", VALUES), ("a", 'X["c"].id')])
+def test_a_key_in_any_environment_can_shift_values(splat_ls, environment, new_key, first):
+    files = dict.fromkeys(["dev.tfvars", "prod.tfvars"], "tiers = { b = 1, c = 2 }\n")
+    files[f"{environment}.tfvars"] = f"tiers = {{ b = 1, c = 2, {new_key} = 3 }}\n"
+    splat_ls.write({"main.tf": module(MAP, moves("b c"), "element(X[*].id, 1)"), **files})
+    assert spelled_out(f"use `{first}`") in splat_ls("check --format concise").out
+
+
 def test_a_sensitive_list_gives_no_literal_key():
     watcher = 'resource "terraform_data" "watcher" {\n  lifecycle { replace_triggered_by = [X[0]] }\n}\n'
     findings = check(module('toset([sensitive("hunter2"), "b"])', watcher, "1"))
