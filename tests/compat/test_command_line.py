@@ -38,7 +38,7 @@ from tests.support.command_line import CommandLine
     ],
 )
 def test_options(splat_ls: CommandLine, arguments: str, status: int, printed: str) -> None:
-    splat_ls.write({".git/HEAD": "", ".gitignore": "main.tf" if "gitignore" in arguments else ""})
+    splat_ls.write({".git/objects/pack": "", ".gitignore": "main.tf" if "gitignore" in arguments else ""})
     ran = splat_ls(arguments, stdin=splat_ls.read("main.tf") if "stdin" in arguments else "main.tf\n")
     assert ran.status == status, ran
     assert re.search(printed, ran.out, re.DOTALL), ran

@@ -8,7 +8,7 @@ import pytest
 from lsprotocol.types import ErrorCodes
 
 from tests.support.editor import Editor, opened
-from tests.support.folders import write
+from tests.support.folders import git, write
 
 OLD = "locals {\n  x = var.m.*.a\n}\n"
 EXCLUDED = {"exclude": ["main.tf"]}
@@ -57,7 +57,7 @@ async def test_without_a_folder_the_modules_of_open_files_are_fixed_and_nothing_
 
 async def test_without_a_folder_ignored_and_excluded_files_are_still_skipped(two_modules):
     write(two_modules, {"a/.gitignore": "b.tf\n", "a/b.tf": OLD, ".splat-ls.toml": 'exclude = ["c.tf"]', "a/c.tf": OLD})
-    (two_modules / ".git").mkdir()
+    git(two_modules, "init -q")
     editor = Editor(two_modules, has_root=False)
     editor.open("a/main.tf", OLD)
     assert await fixed_files(editor) == ["a/main.tf"]

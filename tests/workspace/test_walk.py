@@ -108,11 +108,14 @@ def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monke
     assert {Path(path).relative_to(repository).as_posix() for path in found} == {*code, *others}
 
 
-def test_tracked_files_are_never_ignored(repository: Path) -> None:
+@pytest.mark.parametrize("has_git", [True, False])
+def test_tracked_files_are_never_ignored(repository: Path, monkeypatch: pytest.MonkeyPatch, has_git: bool) -> None:
     write(repository, {"build/a.tf": "", "build/b.tf": "", "gone.tf": "", "é ü.tf": ""})
     git(repository, "add", "build/a.tf", "gone.tf")
     write(repository, {".gitignore": "build/\n"})
     (repository / "gone.tf").unlink()
+    if not has_git:
+        monkeypatch.setenv("PATH", "")
     assert walked(repository) == ["é ü.tf", "build/a.tf"]
 
 

@@ -118,13 +118,18 @@ def test_what_may_be_read_in_a_repository(splat_ls, monkeypatch, has_git):
     for link, target in {"to-new": "new", "to-out": "../../out", "to-ignored": "ignored", "loop": "loop"}.items():
         os.symlink(target, f"repo/m/{link}")
     os.mkfifo("repo/m/pipe")
-    allowed.append("to-new")
+    allowed += ["to-new", "forced"]
     refused += ["../a.tfvars", "to-out", "to-ignored", "loop", "pipe", "private", "a\\u0000b", splat_ls.folder / "out"]
-    if has_git:
-        allowed.append("forced")
-    else:
+    if not has_git:
         monkeypatch.setenv("PATH", "")
     assert read_paths(splat_ls, allowed + refused) == allowed
+
+
+def test_a_template_that_may_be_ignored_is_not_read(splat_ls):
+    subprocess.run(["git", "init", "--quiet", "repo"], check=True)
+    splat_ls.write({"repo/m/new": "${a}", "repo/m/ignored": "${a}", "repo/.gitignore": "ignored\n"})
+    splat_ls.write({"repo/.git/index": "broken"})
+    assert read_paths(splat_ls, ["new", "ignored"]) == ["new"]
 
 
 @pytest.mark.parametrize("name", ["terraform.TFSTATE", "a.TfState.backup", "prod.TFVARS", "prod.tfvars.JSON"])
