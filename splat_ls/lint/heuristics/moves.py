@@ -141,7 +141,10 @@ def _moves_of(module: Module, address: str) -> Moves:
     moved = _moved_keys(module, address)
     if block is None or not moved:
         return Moves()
-    is_shifted = _is_shifted(instances_of(module, block).names or (), moved)
+    # A smaller position is no shift, because dropping a key keeps the order of the others.
+    # For example, `values` of "a" and "c" still has the old order if "c" had the index 2.
+    sorted_positions = _positions(instances_of(module, block).names or ())
+    is_shifted = any(sorted_positions.get(key, index) > index for index, key in moved.items())
     values_reorders = is_shifted or not _is_sorted(list(moved.values()))
     keys = key_list(module, block)
     if keys is None:
@@ -168,8 +171,7 @@ def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) ->
     """Compares the list `keys` with the moves of its block."""
     in_old_order = list(moved.values())
     # A literal list is the same for every caller, so two of its keys in another order are proof.
-    literal = listed_keys(keys)
-    literal_positions = _positions(literal)
+    literal_positions = _positions(listed_keys(keys))
     if not _is_sorted([literal_positions[key] for key in in_old_order if key in literal_positions]):
         return Positions.WRONG
 
@@ -180,7 +182,12 @@ def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) ->
         # For example, a caller may pass `["b", "a"]` for a default of `["a", "b"]`.
         # But sorted moves suggest that the old code sorted the list, as in `sort(var.zones)[count.index]`.
         return Positions.WRONG if _is_sorted(in_old_order) else Positions.IN_DOUBT
-    return Positions.IN_DOUBT if _is_shifted(literal, moved) else Positions.FIT
+    # Some list must have each moved key at its old index, because the right order can still give other positions.
+    # For example, "b" goes from 0 to 1 if `["b", "c"]` becomes `["a", "b", "c"]`.
+    for listed in complete or [literal_positions]:
+        if all(listed.get(key, index) == index for index, key in moved.items()):
+            return Positions.FIT
+    return Positions.IN_DOUBT
 
 
 def _moved_keys(module: Module, address: str) -> dict[int, str]:
@@ -208,16 +215,6 @@ def _moved_keys(module: Module, address: str) -> dict[int, str]:
         if key:
             keys[index] = key
     return keys
-
-
-def _is_shifted(listed: Sequence[str | None], moved: Mapping[int, str]) -> bool:
-    """Returns whether a key's position in `listed` is greater than its old index.
-
-    A smaller position doesn't count, because dropping an element keeps the order of the others.
-    For example, `["c", "a"]` still has the old order if "a" had the index 2.
-    """
-    positions = _positions(listed)
-    return any(positions.get(key, index) > index for index, key in moved.items())
 
 
 def _disputed_indexes(module: Module, keys: KeyList, moved: Mapping[int, str], positions: Positions) -> frozenset[int]:

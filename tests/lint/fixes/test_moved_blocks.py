@@ -258,11 +258,13 @@ def test_values_is_automatic_if_the_moves_show_no_other_order(for_each, keys):
     ("keys", "first"),
     [
         ("c b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
-        ("c _ b a", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
+        ("c _ b a", f'manual [for k in ["c", "b", "a"] : X[k].id] ({DOUBT})'),
+        ("c gone b a", f'manual [for k in ["c", "b", "a"] : X[k].id] ({DOUBT})'),
+        ("c b", 'update [for k in ["c", "b", "a"] : X[k].id] (keeps the order)'),
         ("b a", f'manual [for k in ["c", "b", "a"] : X[k].id] ({DOUBT})'),
         ("b c a", f"manual {VALUES} (sorted by key)"),
     ],
-    ids=["same", "dropped", "inserted", "swapped"],
+    ids=["same", "dropped", "dropped with its move", "appended", "inserted", "swapped"],
 )
 def test_a_literal_list_only_keeps_the_order_if_the_moves_agree(keys, first):
     assert menu('toset(["c", "b", "a"])', moves(keys), "X[*].id")[0] == first
@@ -325,7 +327,11 @@ def test_wrong_positions_leave_values_to_the_author(value):
     [
         ("b a", [], f"`{LOOP}` (keeps the order)"),
         ("b a", ['["a"]'], f"`{LOOP}` (keeps the order)"),
-        ("b a", ['["b", "new", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["b", "a", "new"]'], f"`{LOOP}` (keeps the order)"),
+        ("b a", ['["b", "new", "a"]'], f"`{LOOP}` ({DOUBT})"),
+        ("b a", ['["new", "b", "a"]'], f"`{LOOP}` ({DOUBT})"),
+        ("b a", ['["new", "b", "a"]', '["b", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("b _ a", ['["b", "a"]'], f"`{LOOP}` ({DOUBT})"),
         ("b a", ['["a", "b"]', '["b", "a"]'], f"`{LOOP}` (keeps the order)"),
         ("b a", ['["a", "b"]'], f"`{LOOP}` ({DOUBT})"),
         ("b a", ['["a", "b"]', '["c"]'], f"`{LOOP}` ({DOUBT})"),
@@ -367,7 +373,7 @@ def test_an_update_does_not_fall_back_on_values():
 
 
 @pytest.mark.parametrize("value", ["X[*].id", "X", "[for o in X : o.id]", "[for i, o in X : i]"])
-@pytest.mark.parametrize(("keys", "fixed"), [("a b", 2), ("b a", 1)], ids=["fit", "in doubt"])
+@pytest.mark.parametrize(("keys", "fixed"), [("a b", 2), ("b a", 1), ("b", 1)], ids=["fit", "in doubt", "shifted"])
 def test_an_update_only_takes_positions_that_fit(keys, fixed, value):
     text = module(DEFAULT, moves(keys) + 'output "first" { value = X[0].id }\n', value)
     update = broken_references(module_of(text), ADDRESS, tests={})
