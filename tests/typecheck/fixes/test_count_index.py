@@ -14,6 +14,10 @@ variable "zones" { default = ["b", "a"] }
 variable "names" { type = list(string) }
 variable "tiers" { type = map(number) }
 variable "hosts" { type = list(object({ name = string, port = number })) }
+variable "listeners" { default = [{ port = 443 }] }
+variable "ports" { default = [443] }
+variable "any" {}
+locals { all = terraform_data.x }
 locals { zones = toset(var.zones) }
 resource "terraform_data" "x" {
   for_each = %s
@@ -125,3 +129,30 @@ def test_each_value_is_an_instance_under_for_each_of_a_block(for_each, value, wi
 def test_the_own_position_follows_the_moves(zones, keys, advice):
     other_blocks = f'variable "usual" {{ default = {zones} }}\n' + reader_moves(keys)
     assert repair("var.tiers", "toset(var.usual)", "input = count.index", other_blocks) == advice
+
+
+@pytest.mark.parametrize(
+    ("for_each", "value", "advice"),
+    [
+        ("{ for o in var.listeners : o.port => 1 }", "var.listeners[count.index].port", None),
+        ("{ for o in var.listeners : o.port => 1 }", "element(var.listeners, count.index).port", None),
+        ("{ for o in var.listeners : o.port => o }", "var.listeners[count.index].port", "update each.value"),
+        ("{ for port in var.ports : port => 1 }", "var.ports[count.index]", "update tonumber(each.key)"),
+        ("{ for port in tolist(var.any) : port => 1 }", "tolist(var.any)[count.index]", None),
+    ],
+)
+def test_each_key_only_replaces_a_value_whose_type_is_known(for_each, value, advice):
+    assert repair(LIST, for_each, f"input = {value} == 443") == advice
+
+
+@pytest.mark.parametrize("for_each", [LIST, "{ for i, zone in var.zones : i => zone }"])
+@pytest.mark.parametrize(
+    "value", ["X[count.index].id", "X[(count.index)].id", "local.all[count.index].id", "X[(count.index + 1) % 2].id"]
+)
+def test_a_position_never_becomes_the_key_of_an_instance(for_each, value):
+    assert repair("var.tiers", for_each, f"input = {value}") is None
+
+
+@pytest.mark.parametrize("value", ['X["web-${count.index}"].id', "X[var.names[count.index]].id"])
+def test_a_position_can_still_build_a_key(value):
+    assert repair("var.tiers", LIST, f"input = {value}") == "update index(var.zones, each.value)"
