@@ -216,3 +216,48 @@ def test_coalesce_keeps_an_empty_splat(tmp_path):
     assert codes(text) == ["splat-in-try"]
     write(tmp_path, {"main.tf": text})
     assert outputs(tmp_path) == {"ids": []}
+
+
+def with_one_update(text):
+    """Returns `text` after "Update all references" for the block `X`, which may leave some references."""
+    return apply_edits(text, broken_references(module_of(text), ADDRESS, tests={}).edits.get("main.tf", ()))
+
+
+@pytest.mark.parametrize(("keys", "actions"), [("c a", {"no-op", "create"}), ("a b", None)], ids=["end", "front"])
+def test_an_update_only_takes_the_positions_of_a_list_that_grows_at_its_end(tmp_path, keys, actions):
+    write(tmp_path, {"main.tf": BLOCK % "count = 2\n  triggers_replace = count.index"})
+    outputs(tmp_path)
+    keyed = BLOCK % "for_each = toset(var.zones)\n  triggers_replace = count.index"
+    text = spelled_out(VARIABLES + keyed + moves(keys))
+    if actions:
+        assert planned_actions(tmp_path, with_one_update(text)) == actions
+    else:
+        assert with_one_update(text) == text
+        assert "delete" in planned_actions(tmp_path, with_first_fixes(text))
+
+
+@pytest.mark.parametrize("is_typed", [True, False])
+def test_a_key_only_replaces_a_number_of_known_type(tmp_path, is_typed):
+    type_ = "type = list(object({ port = number }))" if is_typed else ""
+    rules = f'variable "rules" {{\n  {type_}\n  default = [{{ port = 443 }}]\n}}\n'
+    block = BLOCK % "for_each = { for o in var.rules : o.port => 1 }\n  input = var.rules[count.index].port == 443"
+    text = spelled_out(rules + block + 'output "is_https" { value = X["443"].input }\n')
+    assert (with_first_fixes(text) != text) is is_typed
+    write(tmp_path, {"main.tf": with_first_fixes(text).replace("var.rules[count.index].port", "each.key")})
+    assert outputs(tmp_path) == {"is_https": is_typed}
+
+
+def test_a_position_is_no_key(tmp_path):
+    reader = 'resource "terraform_data" "y" {\n  for_each = toset(var.zones)\n  input = X[count.index].id\n}\n'
+    text = spelled_out(VARIABLES + BLOCK % "for_each = var.tiers" + reader)
+    assert with_first_fixes(text) == text
+    write(tmp_path, {"main.tf": text.replace("count.index", "index(var.zones, each.value)")})
+    assert {error["summary"] for error in plan_errors(tmp_path)} == {"Invalid index"}
+
+
+def test_numbers_as_keys_would_give_an_old_index_another_instance(tmp_path):
+    result = 'output "second" { value = X[1].input }\n'
+    text = spelled_out(result + BLOCK % "for_each = toset([1, 2, 3])\n  input = each.value")
+    assert not any("o => o" in fix.replacement for finding in check(text) for fix in finding.menu)
+    write(tmp_path, {"main.tf": text.replace("toset([1, 2, 3])", "{ for o in toset([1, 2, 3]) : o => o }")})
+    assert outputs(tmp_path) == {"second": 1}

@@ -43,10 +43,10 @@ from splat_ls.lint.fixes.replace import element_name, replace_node
 from splat_ls.lint.heuristics.key_order import numeric_key_uses
 from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
 from splat_ls.terraform.index.declaration import block_address
-from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import through_locals
-from splat_ls.terraform.semantic.readers import key_steps, readers
-from splat_ls.terraform.semantic.references import block_reference
+from splat_ls.terraform.semantic.readers import dependents, key_steps
+from splat_ls.terraform.semantic.references import BlockReference, block_reference
 from splat_ls.terraform.semantic.self_references import is_evaluated_on_destroy
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import plain_splat, splats
@@ -83,7 +83,10 @@ def with_known_keys(context: NodeContext) -> Iterator[Fix | None]:
         return
     # Only key a set by its numbers, because the author of a list may want its duplicates.
     # For example, two disks can have the same size.
-    if is_known and element.type.kind is Kind.NUMBER and value.type.kind is Kind.SET:
+    is_set_of_numbers = is_known and element.type.kind is Kind.NUMBER and value.type.kind is Kind.SET
+    # Skip a block that's still read by an index, because a number would silently become a key.
+    # For example, with the keys 1, 2 and 3, the old `x[1]` would mean the first instance instead of the second.
+    if is_set_of_numbers and not any(map(_may_be_index, _references_to_block(context))):
         name = element_name(context)
         by_number = replace_node(context, f"{{ for {name} in {context.text} : {name} => {name} }}")
         # Replace `each.key` too, because a key is a string. For example, `each.key == 0` would never be true.
@@ -146,11 +149,23 @@ def _can_only_read_key(placed: PlacedAttribute) -> bool:
 
 def _is_used_by_key(context: NodeContext) -> bool:
     """Returns whether any code refers to an instance of the enclosing block by its key."""
+    return any(use.is_direct and isinstance(use.key, IndexStep) for use in _references_to_block(context))
+
+
+def _may_be_index(reference: BlockReference) -> bool:
+    """Returns whether a reference is like `x[1]`, `x.1` or `x[var.untyped]`, but not like `x["443"]`."""
+    if isinstance(reference.key, IndexStep):
+        return reference.context.value(reference.key.key).type.kind is not Kind.STRING
+    return reference.is_numeric
+
+
+def _references_to_block(context: NodeContext) -> Iterator[BlockReference]:
+    """Yields the references that apply a step to the enclosing block, also through a local."""
     address = block_address(context.placed.blocks[0])
-    if address is None:
-        return False
-    references = filter(None, map(block_reference, readers(context.module, address)))
-    return any(isinstance(reference.key, IndexStep) for reference in references)
+    for _, _, placed in dependents(context.module, address or ""):
+        for _, reader in AttributeContext(context.module, placed).nodes(Traversal):
+            if (reference := block_reference(reader)) and reference.block.address == address:
+                yield reference
 
 
 def _string_attributes(element: Value) -> list[str]:

@@ -203,3 +203,24 @@ def test_any_other_unbound_name_in_a_trigger_has_no_fix(subnet, server, trigger)
 )
 def test_a_trigger_that_plans(repetition, key):
     assert codes(TRIGGER % (repetition, repetition, f"{SUBNET}[{key}]")) == []
+
+
+@pytest.mark.parametrize(
+    ("value", "is_keyed"),
+    [
+        ("X[1].id", False),
+        ("X.1.id", False),
+        ("(X)[1].id", False),
+        ("local.all[1].id", False),
+        ("X[count.index].id", False),
+        ("X[var.any].id", False),
+        ('X["1"].id', True),
+        ("X[tostring(var.size)].id", True),
+        ("values(X)[1].id", True),
+    ],
+)
+def test_numbers_only_become_keys_if_no_index_is_left(value, is_keyed):
+    text = MODULE % ("toset(var.slots)", "0") + 'variable "any" {}\nlocals { all = terraform_data.x }\n'
+    findings = check(text.replace("terraform_data.x[0].id", value.replace("X", "terraform_data.x")))
+    (finding,) = (found for found in findings if found.code == "for-each-list")
+    assert any("o => o" in fix.replacement for fix in finding.menu) is is_keyed
