@@ -97,3 +97,37 @@ locals { a = [for group in var.groups : try(group.options[*], [])] }
 
 ### A loop's source tests for null
 locals { a = [for name in (var.null_list == null ? [] : var.names) : var.null_list[*].name] }
+
+### An optional inner list gets a loop
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+locals { a = flatten(var.pools[*].taints.*.key) }
+#>                   ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#> manual: Use `[for o in var.pools : coalesce(o.taints, [])[*].key]`
+
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+locals { a = [for o in var.names : var.pools[*].taints[*].key] }
+#>                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#> manual: Use `[for p in var.pools : coalesce(p.taints, [])[*].key]`
+
+variable "zones_of" { type = list(object({ pools = list(object({ taints = optional(list(object({ key = string }))) })) })) }
+locals { a = var.zones_of[*].pools[*].taints[*].key }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.zones_of[*].pools[*].taints` is null
+#> manual: Use `[for o in var.zones_of : [for p in o.pools : coalesce(p.taints, [])[*].key]]`
+
+### The loop around an optional inner list works for an outer null too
+variable "pools" {
+  type    = list(object({ taints = optional(list(object({ key = string }))) }))
+  default = null
+}
+locals { a = var.pools[*].taints[*].key }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools` is null
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#> manual: Use `[for o in coalesce(var.pools, []) : coalesce(o.taints, [])[*].key]`
+
+variable "pool" {
+  type    = object({ taints = optional(list(object({ key = string }))) })
+  default = null
+}
+locals { a = var.pool[*].taints[*].key }
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool[*].taints` is null
+#> manual: Use `[for o in var.pool[*] : coalesce(o.taints, [])[*].key]`
