@@ -190,8 +190,8 @@ output "a" { value = [for v in var.null_object : "a"] }
 #>                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> unsafe: Use `coalesce(var.null_object, {})`
 
-resource "terraform_data" "a" { count = length(var.null_object) }
-#>                                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+resource "terraform_data" "a" { count = length(keys(var.null_object)) }
+#>                                                  ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> unsafe: Use `coalesce(var.null_object, {})`
 
 resource "terraform_data" "a" { for_each = var.null_object }
@@ -397,3 +397,48 @@ output "a" { value = { for i, o in var.null_object : i => o.name } }
 output "a" { value = [for k, o in var.null_object : o.name if k != "name"] }
 #>                                ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
 #> manual: Use `var.null_object[*]`
+
+### A counted object gets its splat first, and both fixes are manual
+resource "terraform_data" "a" { count = length(var.null_object) }
+#>                                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]` (may change instance keys)
+#> manual: Use `coalesce(var.null_object, {})`
+
+resource "terraform_data" "a" { count = var.off ? 0 : 2 * length((var.null_object)) }
+#>                                                                ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]` (may change instance keys)
+#> manual: Use `coalesce(var.null_object, {})`
+
+locals { size = length(var.null_object) }
+#>                     ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]` (may change instance keys)
+#> manual: Use `coalesce(var.null_object, {})`
+resource "terraform_data" "a" { count = local.size }
+
+locals { site = var.null_object }
+resource "terraform_data" "a" { count = length(local.site) }
+#>                                             ^^^^^^^^^^ warning fails-by-default: Fails when `local.site` is null
+#> manual: Use `local.site[*]` (may change instance keys)
+#> manual: Use `coalesce(local.site, {})`
+
+resource "terraform_data" "a" { count = length(try(var.null_object, null)) }
+#>                                                 ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> manual: Use `var.null_object[*]` (may change instance keys)
+#> manual: Use `coalesce(var.null_object, {})`
+
+### A length that doesn't become a count keeps its one fix
+resource "terraform_data" "a" { count = length(var.null_object) > 0 ? 1 : 0 }
+#>                                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+resource "terraform_data" "a" { input = length(var.null_object) }
+#>                                             ^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.null_object` is null
+#> unsafe: Use `coalesce(var.null_object, {})`
+
+variable "logs" {
+  type    = map(string)
+  default = null
+}
+resource "terraform_data" "a" { count = length(var.logs) }
+#>                                             ^^^^^^^^ warning fails-by-default: Fails when `var.logs` is null
+#> unsafe: Use `coalesce(var.logs, {})`
