@@ -62,7 +62,8 @@ def violations(
 def separate_violations(attribute: AttributeContext, rule: LatentRule | StringRule) -> list[ReportedViolation]:
     """Returns the violations of a rule that `violations` leaves out."""
     return [
-        with_fix_locations(ReportedViolation(rule, violation, rule.severity)) for violation in rule.check(attribute)
+        with_fix_locations(ReportedViolation(rule, violation, violation.severity or rule.severity))
+        for violation in rule.check(attribute)
     ]
 
 

@@ -113,3 +113,41 @@ def test_the_warning_changes_no_hover(tmp_path, argument, word):
     file.replace("var.own)", "null)")
     assert file.codes == []
     assert file.ask("hover", file.text.index(word))["contents"] == hover["contents"]
+
+
+NEEDLESS = 'resource "terraform_data" "web" { count = 2 }\noutput "ids" { value = try(terraform_data.web[*].id, []) }\n'
+
+
+@pytest.mark.parametrize(
+    ("settings", "options", "shown"),
+    [
+        ("", "", None),
+        ("", "--select splat", None),
+        ("", "--level hint", "hint"),
+        ("", "--level hint --ignore splat-in-try", None),
+        ('splat-in-try = "off"', "--level hint", None),
+        ('splat-in-try = "warning"', "", "warning"),
+    ],
+)
+def test_a_needless_try_is_a_hint_unless_the_settings_say_otherwise(splat_ls, settings, options, shown):
+    splat_ls.write({"main.tf": NEEDLESS, ".splat-ls.toml": f"[rules]\n{settings}\n"})
+    ran = splat_ls(f"check {options}")
+    assert ran.status == (1 if shown else 0)
+    assert not shown or f"{shown}[splat-in-try]" in ran.out
+    splat_ls(f"fix --unsafe {options.removeprefix('--level hint')}")
+    assert splat_ls.read("main.tf") == NEEDLESS
+
+
+def test_the_menu_removes_a_needless_try(tmp_path):
+    file = Editor(tmp_path).open("main.tf", NEEDLESS)
+    fix, *_ = file.actions(file.text.index("*"))
+    assert file.after(fix) == NEEDLESS.replace("try(", "").replace(", [])", "")
+    assert not fix.get("isPreferred")
+    assert "Probably meant" not in str(file.ask("hover", file.text.index("*")))
+
+
+def test_a_needless_try_around_a_module(splat_ls):
+    main = NEEDLESS.replace("terraform_data.web", "module.web").splitlines()[1]
+    call = 'module "web" {\n  source = "./web"\n  count  = 2\n}\n'
+    splat_ls.write({"main.tf": call + main, "web/main.tf": 'output "id" { value = "a" }\n'})
+    assert "help: Use `module.web[*].id`\n" in splat_ls("check --level hint").out

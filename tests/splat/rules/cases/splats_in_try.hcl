@@ -325,3 +325,37 @@ locals {
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning unknown-attribute: The elements have no `ouptut`
 #> unsafe: Use `terraform_data.maybe[*].output`
 }
+
+### A needless `try` around several instances gets a hint
+data "aws_subnet" "a" { count = var.on ? var.size : 0 }
+locals {
+  all  = terraform_data.three
+  none = []
+  a    = try(terraform_data.three[*].id, [])
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint splat-in-try: When `terraform_data.three` gains an instance, `try` can make the whole list unknown
+#> manual: Use `terraform_data.three[*].id`
+  b    = try((local.all[*].id), local.none, null)
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint splat-in-try: When `local.all` gains an instance, `try` can make the whole list unknown
+#> manual: Use `local.all[*].id`
+  c    = try(data.aws_subnet.a.*.id, [""])
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint splat-in-try: When `data.aws_subnet.a` gains an instance, `try` can make the whole list unknown
+#> manual: Use `data.aws_subnet.a[*].id`
+#>           ^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `data.aws_subnet.a[*].id`
+  d    = try(terraform_data.three[*].id, [])[0]
+#>       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint splat-in-try: When `terraform_data.three` gains an instance, `try` can make the whole list unknown
+#> manual: Use `(terraform_data.three[*].id)`
+}
+
+### A `try` that isn't needless, or hides no other ID
+locals {
+  a = try(terraform_data.one[*].id, [])
+  b = try(terraform_data.single[*].id, [])
+  c = try(terraform_data.three[*].id, var.names)
+  d = try(terraform_data.three[*].id, [], var.names)
+  e = try(other_thing.two[*].id, other_thing.two[*].name)
+  f = try(other_thing.two[*].tags.team, [])
+  g = try(var.any.ids, terraform_data.three[*].id, [])
+  h = try(var.hosts[*].name, [])
+  i = [for name in var.names : try(terraform_data.three[*].id, [name])]
+}
