@@ -14,7 +14,7 @@ terraform_data.switch[*].id              # A list with the `id` of the instance,
 terraform_data.none[*].id                # An empty list: there are no instances
 terraform_data.single[*].id              # A list with one element: `terraform_data.single` is a single resource
 terraform_data.single.*.id[0]            # The `id` of `terraform_data.single`, which is a single resource
-values(terraform_data.keyed)[*].id       # The `id` of each of the 2 instances
+values(terraform_data.keyed)[*].id       # The `id` of each of the 2 instances. The list is sorted by key
 terraform_data.only[*].id                # A list with the `id` of the only instance
 terraform_data.enabled[*].id   # A list with the `id` of `terraform_data.enabled`, or an empty list if that's disabled
 aws_instance.web[*].added_next_year      # The `added_next_year` of each of the 2 instances

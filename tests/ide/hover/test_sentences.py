@@ -75,7 +75,7 @@ A list with the key of each element of `var.any`
 A list with the index of each element of `var.any`
 
 [for v in var.members : length(v)]
-A list with `length(v)` for each element of `var.members`
+A list with `length(v)` for each element of `var.members`. The list is sorted by key
 
 [for host in var.hosts : host.name if host.gpu != null]
 A list with the `name` of each host, where `host.gpu != null`
