@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.old_syntax import MODERN_VALUES, MODULE, OLD_VALUES
+from tests.support.old_syntax import MODERN_DESCRIPTIONS, MODERN_VALUES, MODULE, OLD_DESCRIPTIONS, OLD_VALUES
 
 MAIN = """\
 resource "aws_instance" "a" {
@@ -210,6 +210,24 @@ def test_one_modern_value_in_any_file_is_enough(splat_ls, value):
     assert ("[*]" in splat_ls.read("main.tf")) is (value in MODERN_VALUES)
 
 
+@pytest.mark.parametrize("block", [*OLD_DESCRIPTIONS, *MODERN_DESCRIPTIONS])
+def test_a_description_only_counts_if_0_11_refuses_it(splat_ls, block):
+    splat_ls.write({"main.tf": OLD_MAIN, "other.tf": MODULE % "1" + block})
+    splat_ls("fix main.tf")
+    assert ("[*]" in splat_ls.read("main.tf")) is (block in MODERN_DESCRIPTIONS)
+
+
+@pytest.mark.parametrize(
+    "value", ["[" * 5000 + "null" + "]" * 5000, '"${var.a' + " + 1" * 5000 + '}"'], ids=["list", "sum"]
+)
+def test_a_deeply_nested_value_is_no_internal_error(splat_ls, value):
+    splat_ls.write({"main.tf": OLD_MAIN, "deep.tf": f"locals {{\n  deep = {value}\n}}\n"})
+    ran = splat_ls("check")
+    assert "deep.tf:2: This value is too deeply nested" in ran.err
+    assert "internal error" not in ran.err
+    assert "legacy-splat" in ran.out
+
+
 def requiring_provider(value):
     return f"terraform {{\n  required_providers {{\n    aws = {value}\n  }}\n}}\n"
 
@@ -233,7 +251,8 @@ def requiring_provider(value):
         ("terraform.tfvars", "size = null\n", False),
         ("other.tofu", "", True),
         ("main.tofu", "", True),
-        (".terraform.lock.hcl", "", True),
+        ("other.tofu.json", "{}", True),
+        (".terraform.lock.hcl", "", False),
         ("main.tftest.hcl", "", True),
         ("tests/main.tftest.hcl", "", True),
         ("child/main.tf", "locals { size = var.size }\n", False),

@@ -33,7 +33,7 @@ def test_other_attributes_keep_their_findings_and_fixes(tmp_path):
     file = editor.open("main.tf", TEXT)
     assert file.codes == ["legacy-splat"]
     assert "var.m[*].a" in file.after(file.actions(TEXT.index("*"))[0])
-    file.replace("  old = var.m.*.a\n", "")
+    file.replace("var.m.*.a", "var.m")
     assert file.codes == []
     assert editor.messages == [f"splat-ls: {tmp_path / 'main.tf'}:3: {REASON}"]
 
@@ -60,7 +60,7 @@ async def test_the_rest_of_the_workspace_is_fixed(tmp_path):
 
 
 async def test_a_splat_after_the_crash_is_fixed(tmp_path):
-    write(tmp_path, {"main.tf": "locals {\n  bad = var.crash\n  old = var.m.*.a\n}\n"})
+    write(tmp_path, {"main.tf": "locals {\n  modern = var.m\n  bad = var.crash\n  old = var.m.*.a\n}\n"})
     editor = Editor(tmp_path)
     await editor.run("splat-ls.fixAllInWorkspace")
     assert editor.edits
@@ -88,3 +88,13 @@ def test_a_crash_in_the_choice_of_blocks_is_shown_once(tmp_path, monkeypatch):
     file.replace("gone", "lost")
     assert file.codes == ["unknown-name"]
     assert editor.messages == [f"splat-ls: {tmp_path / 'main.tf'}:1: {REASON}"]
+
+
+@pytest.mark.parametrize("first", ["var.crash", "1"])
+def test_findings_return_after_a_crash_in_the_search_for_modern_code(tmp_path, first):
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", f'locals {{ a = {first} }}\nlocals {{ old = "${{var.m.*.a}}" }}\n')
+    file.replace(f"a = {first}", "a = [var.crash]")
+    assert "internal error" in editor.messages[0]
+    file.replace("var.crash", "2")
+    assert file.codes == ["legacy-splat"]

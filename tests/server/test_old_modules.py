@@ -50,7 +50,7 @@ def test_an_edit_of_another_file_lifts_the_protection_and_restores_it(editor):
     assert "0.11" in fix_all(file)
 
 
-@pytest.mark.parametrize("name", [".terraform.lock.hcl", "tests/main.tftest.hcl"])
+@pytest.mark.parametrize("name", ["other.tofu", "tests/main.tftest.hcl"])
 def test_a_new_file_lifts_the_protection_until_it_is_deleted(editor, name):
     file = editor.open("main.tf", OLD)
     assert "0.11" in fix_all(file)

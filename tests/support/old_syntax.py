@@ -47,3 +47,21 @@ locals {
   value = %s
 }
 """
+
+MODERN_STRING = '"${var.zones[0].name}"'
+OLD_DESCRIPTIONS = [
+    f'variable "a" {{\n  description = {MODERN_STRING}\n}}\n',
+    'variable "a" {\n  description = "${null}"\n}\n',
+    'variable "a" {\n  description = <<EOT\n${var.zones[*].name}\nEOT\n}\n',
+    f'output "a" {{\n  value = 1\n  description = {MODERN_STRING}\n}}\n',
+    'output "a" {\n  value = 1\n  description = <<EOT\n${jsonencode({ a = 1 })}\nEOT\n}\n',
+]
+MODERN_DESCRIPTIONS = [
+    'variable "a" {\n  description = null\n}\n',
+    'output "a" {\n  value = 1\n  description = upper("a")\n}\n',
+    f'output "a" {{\n  value = {MODERN_STRING}\n  description = "A"\n}}\n',
+    f'output "a" {{\n  value = {{ description = {MODERN_STRING} }}\n}}\n',
+    f"locals {{\n  description = {MODERN_STRING}\n}}\n",
+    f'resource "a_b" "c" {{\n  description = {MODERN_STRING}\n}}\n',
+    f'resource "a_b" "c" {{\n  variable {{\n    description = {MODERN_STRING}\n  }}\n}}\n',
+]

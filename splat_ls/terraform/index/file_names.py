@@ -69,8 +69,8 @@ def is_test(path: str) -> bool:
 
 
 def is_modern_file(path: str) -> bool:
-    """Returns whether a kind of file is newer than Terraform 0.11: a `.tofu` file, a test, or the lock file."""
-    return path.endswith(_TOFU) or is_test(path) or is_lock_file(path)
+    """Returns whether a kind of file is newer than Terraform 0.11: a `.tofu` file or a test."""
+    return path.endswith(_TOFU) or is_test(path)
 
 
 def _is_hidden(path: str) -> bool:
