@@ -9,17 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.hcl.evaluate.evaluate import apply_steps
-from splat_ls.hcl.syntax.nodes import (
-    Binary,
-    Call,
-    Conditional,
-    Keyword,
-    Number,
-    Object,
-    ObjectItem,
-    Traversal,
-    unwrap,
-)
+from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, Keyword, Number, Object, ObjectItem, Traversal, unwrap
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
 from splat_ls.splat.convert.bulk_limits import is_resource_argument, why_menu_only

@@ -31,17 +31,10 @@ class LegacyIdiom(ExpressionRule):
     summary = 'Old idiom, such as `join("", x[*].id)`'
     topics = (Topic.LEGACY,)
     examples = """
-variable "on" {
-  type = bool
-}
+variable "on" { type = bool }
 
-resource "terraform_data" "vpc" {
-  count = var.on ? 1 : 0
-}
-
-resource "terraform_data" "subnet" {
-  count = 3
-}
+resource "terraform_data" "vpc" { count = var.on ? 1 : 0 }
+resource "terraform_data" "subnet" { count = 3 }
 
 resource "terraform_data" "gateway" {
   count = var.on ? 1 : 0
