@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from typing import Final
 
+from splat_ls.base.queries import ANY_EDIT
 from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar
+from splat_ls.terraform.index.declaration import owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.required_version import lacks_try_function
-from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import repetition_readers
 from splat_ls.terraform.semantic.references import whole_block
 from splat_ls.terraform.semantic.splats import Splat
@@ -38,9 +40,16 @@ def why_menu_only(idiom: OldIdiom, *, writes_try: bool) -> str | None:
         return reason
     # Leave a value that decides a block's instances, because a first plan has to know that value.
     # For example, `count = local.id != null ? 1 : 0` works if `id` is a `join`, but not if `id` is a `try`.
-    if any(repetition_readers(context.attribute)):
+    # Cache the answer, because a map can have hundreds of idioms and as many readers.
+    if context.attribute.cached(_reaches_repetition, _reaches_repetition):
         return "A `count` or `for_each` may depend on the value"
     return None
+
+
+def _reaches_repetition(attribute: AttributeContext) -> bool:
+    # Depend on the attribute's own block, so that an edit of that block frees the cached answer.
+    attribute.module.record(owner_address(attribute.placed) or ANY_EDIT)
+    return any(repetition_readers(attribute))
 
 
 def is_resource_argument(context: NodeContext) -> bool:
