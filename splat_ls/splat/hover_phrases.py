@@ -117,7 +117,3 @@ def path_code(path: str) -> str:
 def ordinal(index: int | None) -> str | None:
     """Returns "first" to "fifth" for the indexes 0 to 4, and None for any other index."""
     return _ORDINALS[index] if index is not None and 0 <= index < len(_ORDINALS) else None
-
-
-def capitalized(sentence: str) -> str:
-    return sentence[:1].upper() + sentence[1:]

@@ -13,7 +13,8 @@ from splat_ls.ide.hover.mistake import find_caveat, find_plan_failure
 from splat_ls.ide.hover.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.values.plans import ends_up_secret
 from splat_ls.ide.values.shape import is_more_than_literal, shape_of, values_of
-from splat_ls.splat.hover_phrases import capitalized, each_element_of, key_noun, of_path, quoted_code
+from splat_ls.lint.messages.phrases import capitalized
+from splat_ls.splat.hover_phrases import each_element_of, key_noun, of_path, quoted_code
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext

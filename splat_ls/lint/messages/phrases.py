@@ -62,6 +62,11 @@ def as_clause(sentence: Reason) -> str:
     return text[0].lower() + text[1:]
 
 
+def capitalized(clause: str) -> str:
+    """Returns a clause for use as a sentence."""
+    return clause[:1].upper() + clause[1:]
+
+
 def all_names(names: Sequence[str]) -> str:
     """Joins names for a sentence, as in "The module requires `a`, `b` and `c`".
 
