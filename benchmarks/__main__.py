@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from benchmarks import check, inputs, parsing, server, small_module, with_findings
+from benchmarks import check, idioms, inputs, parsing, server, small_module, with_findings
 from benchmarks.versions import Version, install_commit, install_working_tree
 
 
@@ -28,6 +28,8 @@ def main() -> None:
         files = list(_files_to_type_in(folder, options.file, scale))
         _print_table(server.typing(files, versions, scale))
         _print_table(server.large_calls(folder / "calls", versions, scale))
+        _print_table(idioms.commands(folder / "idioms", versions[0], runs, scale))
+        _print_table(idioms.menus(folder / "idioms", versions, scale))
         _print_table(parsing.costs(files, versions, runs))
         if options.callers:
             root, file = options.callers
