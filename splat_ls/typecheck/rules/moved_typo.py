@@ -57,7 +57,7 @@ class MovedTypo(NameRule):
     If `from` still exists, the plan fails instead.
 
     The rule also reports a target whose key or index doesn't fit the block, such as `[0]` after `count` was removed.
-    It can't see a missing key if `from` has none either.
+    If neither address has a key, the rule can't tell whether `to` needs one.
 
     Editing such a move after it was applied can destroy the object. Add a second `moved` block from the old target to
     the right one.
