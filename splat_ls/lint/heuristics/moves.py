@@ -114,7 +114,10 @@ def listed_keys(keys: KeyList) -> list[str | None]:
         assert keys.loop.key
         listed = keys.source.parent.value(replace(keys.loop, braces=False, key=None, body=keys.loop.key))
     members = map(listed.inherited, listed.members)
-    return [member.data if isinstance(member.data, str) and not member.is_secret else None for member in members]
+    # A whole number counts too, because the engines turn it into a string: `{ for port in [80] : port => port }`.
+    return [
+        str(member.data) if type(member.data) in (str, int) and not member.is_secret else None for member in members
+    ]
 
 
 def _moves_over_list(module: Module, block: Declaration) -> Iterator[Moves]:
@@ -176,7 +179,8 @@ def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) ->
         return Positions.WRONG
 
     # A plan's list only counts if it has all moved keys, because the moves may be for another environment.
-    complete = [listed for listed in _positions_in_plans(module, keys) if listed.keys() >= {*in_old_order}]
+    in_plans = list(_positions_in_plans(module, keys))
+    complete = [listed for listed in in_plans if listed.keys() >= {*in_old_order}]
     if complete and not any(_is_sorted([listed[key] for key in in_old_order]) for listed in complete):
         # Such a list is no proof, because the moves may be written for a list that we don't see.
         # For example, a caller may pass `["b", "a"]` for a default of `["a", "b"]`.
@@ -184,7 +188,9 @@ def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) ->
         return Positions.WRONG if _is_sorted(in_old_order) else Positions.IN_DOUBT
     # Some list must have each moved key at its old index, because the right order can still give other positions.
     # For example, "b" goes from 0 to 1 if `["b", "c"]` becomes `["a", "b", "c"]`.
-    for listed in complete or [literal_positions]:
+    # Without a complete list, a list with several of the keys decides, because the author may have dropped a key.
+    partial_lists = [listed for listed in in_plans if len(listed.keys() & {*in_old_order}) > 1]
+    for listed in complete or partial_lists or [literal_positions]:
         if all(listed.get(key, index) == index for index, key in moved.items()):
             return Positions.FIT
     return Positions.IN_DOUBT

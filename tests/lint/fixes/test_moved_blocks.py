@@ -331,6 +331,10 @@ def test_wrong_positions_leave_values_to_the_author(value):
         ("b a", ['["b", "new", "a"]'], f"`{LOOP}` ({DOUBT})"),
         ("b a", ['["new", "b", "a"]'], f"`{LOOP}` ({DOUBT})"),
         ("b a", ['["new", "b", "a"]', '["b", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("gone b a", ['["b", "a"]'], f"`{LOOP}` ({DOUBT})"),
+        ("b a gone", ['["b", "a"]'], f"`{LOOP}` (keeps the order)"),
+        ("80 443", ["[80, 443]"], f"`{LOOP}` (keeps the order)"),
+        ("80 443", ["[22, 80, 443]"], f"`{LOOP}` ({DOUBT})"),
         ("b _ a", ['["b", "a"]'], f"`{LOOP}` ({DOUBT})"),
         ("b a", ['["a", "b"]', '["b", "a"]'], f"`{LOOP}` (keeps the order)"),
         ("b a", ['["a", "b"]'], f"`{LOOP}` ({DOUBT})"),
@@ -339,7 +343,7 @@ def test_wrong_positions_leave_values_to_the_author(value):
         ("a b", ['["b", "a"]', '["a", "b"]'], f"`{LOOP}` (keeps the order)"),
     ],
 )
-def test_only_the_lists_with_all_moved_keys_count(splat_ls, keys, environments, advice):
+def test_the_lists_with_the_moved_keys_decide(splat_ls, keys, environments, advice):
     files = {f"{number}.tfvars": f"zones = {zones}\n" for number, zones in enumerate(environments)}
     splat_ls.write({"main.tf": module(LIST, moves(keys), "X[*].id"), **files})
     assert spelled_out(f"help: Use {advice}\n") in splat_ls("check").out

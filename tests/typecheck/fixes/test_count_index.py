@@ -147,12 +147,22 @@ def test_each_key_only_replaces_a_value_whose_type_is_known(for_each, value, adv
 
 @pytest.mark.parametrize("for_each", [LIST, "{ for i, zone in var.zones : i => zone }"])
 @pytest.mark.parametrize(
-    "value", ["X[count.index].id", "X[(count.index)].id", "local.all[count.index].id", "X[(count.index + 1) % 2].id"]
+    "value",
+    [
+        "X[count.index].id",
+        "X[(count.index)].id",
+        "local.all[count.index].id",
+        "X[(count.index + 1) % 2].id",
+        "X[floor(count.index / 2)].id",
+        "X[var.any ? 0 : count.index].id",
+    ],
 )
 def test_a_position_never_becomes_the_key_of_an_instance(for_each, value):
     assert repair("var.tiers", for_each, f"input = {value}") is None
 
 
-@pytest.mark.parametrize("value", ['X["web-${count.index}"].id', "X[var.names[count.index]].id"])
+@pytest.mark.parametrize(
+    "value", ['X["web-${count.index}"].id', "X[var.names[count.index]].id", 'X[count.index == 0 ? "a" : "b"].id']
+)
 def test_a_position_can_still_build_a_key(value):
     assert repair("var.tiers", LIST, f"input = {value}") == "update index(var.zones, each.value)"
