@@ -251,3 +251,12 @@ async def test_an_old_use_stays_if_a_new_use_fails_in_another_environment(editor
     file.replace("null", "upper(var.zones[1].name)")
     await checked(editor, file)
     assert underlines(file) == ["var.zones[0].name"]
+
+
+def test_each_fix_of_a_cause_writes_its_own_code_at_all_uses(tmp_path):
+    variable = 'variable "site" {\n  type    = object({ name = string, port = number })\n  default = null\n}\n'
+    blocks = "".join(f'resource "terraform_data" "{name}" {{ count = length(var.site) }}\n' for name in "ab")
+    file = Editor(tmp_path).open("main.tf", variable + blocks)
+    splat, merge, *_ = file.actions(file.text.index("var.site"))
+    assert file.after(splat) == variable + blocks.replace("var.site", "var.site[*]")
+    assert file.after(merge) == variable + blocks.replace("var.site", "merge(var.site, {})")
