@@ -151,3 +151,5 @@ def test_a_needless_try_around_a_module(splat_ls):
     call = 'module "web" {\n  source = "./web"\n  count  = 2\n}\n'
     splat_ls.write({"main.tf": call + main, "web/main.tf": 'output "id" { value = "a" }\n'})
     assert "help: Use `module.web[*].id`\n" in splat_ls("check --level hint").out
+    splat_ls.write({"main.tf": call.replace("./web", "example.com/team/web/aws") + main})
+    assert splat_ls("check --level hint").status == 0

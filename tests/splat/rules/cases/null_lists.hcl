@@ -121,6 +121,7 @@ variable "pools" {
 }
 locals { a = var.pools[*].taints[*].key }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools` is null
+#> manual: Use `[for o in coalesce(var.pools, []) : coalesce(o.taints, [])[*].key]`
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
 #> manual: Use `[for o in coalesce(var.pools, []) : coalesce(o.taints, [])[*].key]`
 
@@ -131,3 +132,9 @@ variable "pool" {
 locals { a = var.pool[*].taints[*].key }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pool[*].taints` is null
 #> manual: Use `[for o in var.pool[*] : coalesce(o.taints, [])[*].key]`
+
+### The loop around an optional inner list says if a trigger would change
+variable "pools" { type = list(object({ taints = optional(list(object({ key = string }))) })) }
+resource "terraform_data" "a" { triggers_replace = var.pools[*].taints[*].key }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
+#> manual: Use `[for o in var.pools : coalesce(o.taints, [])[*].key]` (may change the result of `triggers_replace`)
