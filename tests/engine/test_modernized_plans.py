@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.engine import binary
-from tests.support.terraform import outputs, plan_changes, plan_errors, predecessors, write
+from tests.support.terraform import applied_resources, outputs, plan_changes, plan_errors, predecessors, write
 
 pytestmark = pytest.mark.engine
 
@@ -32,6 +32,8 @@ PLACES = [
     'resource "terraform_data" "NAME" {\n  triggers_replace = var.on && IDIOM != ""\n}',
     'locals { NAME = var.on ? IDIOM : "none" }\nresource "terraform_data" "NAME" { triggers_replace = local.NAME }',
     'locals { NAME = IDIOM }\nresource "terraform_data" "NAME" { count = local.NAME != null ? 1 : 0 }',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = flatten([IDIOM, ["a"]])[1]\n}',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = var.on ? { id = IDIOM, port = 80 } : {}\n}',
     'output "NAME" {\n  value     = IDIOM\n  sensitive = true\n}',
     'module "NAME" {\n  source = "./stores"\n  id     = IDIOM\n}',
     'module "NAME" {\n  source = "./counts"\n  id     = IDIOM\n}',
@@ -110,7 +112,7 @@ def generated_module():
 
 
 @pytest.mark.parametrize(("on", "flipped"), [("true", "false"), ("false", "true")])
-def test_the_first_plan_the_next_plan_and_a_refresh(splat_ls, tmp_path, on, flipped):
+def test_the_first_plan_the_next_plan_a_refresh_and_a_replacement(splat_ls, tmp_path, on, flipped):
     old = generated_module()
     write(tmp_path, {**FILES, "main.tf": old})
     splat_ls("fix --unsafe --select legacy-idiom")
@@ -132,3 +134,10 @@ def test_the_first_plan_the_next_plan_and_a_refresh(splat_ls, tmp_path, on, flip
     write(tmp_path, {"main.tf": new})
     assert plan_changes(tmp_path) == []
     plan_changes(tmp_path, "-refresh-only", f"-var=on={flipped}")
+
+    replacements = []
+    for text in (old, new):
+        write(tmp_path, {"main.tf": text})
+        replacements.append(plan_changes(tmp_path, "-replace=terraform_data.x0[0]"))
+    assert replacements[0] == replacements[1]
+    assert applied_resources(tmp_path)

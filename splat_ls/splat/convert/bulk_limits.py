@@ -9,14 +9,16 @@ from __future__ import annotations
 from typing import Final
 
 from splat_ls.base.queries import ANY_EDIT
-from splat_ls.hcl.value.value import Tristate
+from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, For, Keyword
+from splat_ls.hcl.value.type import Kind
+from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar
 from splat_ls.terraform.index.declaration import owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.required_version import lacks_try_function
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import repetition_readers
+from splat_ls.terraform.semantic.readers import final_uses, repetition_readers
 from splat_ls.terraform.semantic.references import whole_block
 from splat_ls.terraform.semantic.splats import Splat
 
@@ -38,18 +40,46 @@ def why_menu_only(idiom: OldIdiom, *, writes_try: bool) -> str | None:
             return reason
     if writes_try and (reason := _why_no_try(idiom)):
         return reason
-    # Leave a value that decides a block's instances, because a first plan has to know that value.
-    # For example, `count = local.id != null ? 1 : 0` works if `id` is a `join`, but not if `id` is a `try`.
     # Cache the answer, because a map can have hundreds of idioms and as many readers.
-    if context.attribute.cached(_reaches_repetition, _reaches_repetition):
-        return "A `count` or `for_each` may depend on the value"
+    if context.attribute.cached(_has_demanding_reader, _has_demanding_reader):
+        return "A reader may depend on what a plan knows of the value"
     return None
 
 
-def _reaches_repetition(attribute: AttributeContext) -> bool:
+def _has_demanding_reader(attribute: AttributeContext) -> bool:
+    """Returns whether a value decides a block's instances, or reaches code for which `_needs_type` holds.
+
+    For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
+    """
     # Depend on the attribute's own block, so that an edit of that block frees the cached answer.
     attribute.module.record(owner_address(attribute.placed) or ANY_EDIT)
-    return any(repetition_readers(attribute))
+    uses = final_uses(attribute.root, passes_on=lambda use: not _needs_type(use))
+    return any(repetition_readers(attribute)) or any(use.consumer for use in uses)
+
+
+def _needs_type(use: NodeContext) -> bool:
+    """Returns whether a plan knows less of a consumer's result if `use` holds a `try` that's only known after apply.
+
+    Such a `try` has no type, and may be null.
+    For example, all of `flatten([try(x[0].id, ""), "a"])` is then unknown, so the plan replaces the readers of "a".
+    """
+    match use.consumer:
+        case Call(name=name):
+            return name in ("flatten", "formatlist")
+        case Binary(left=Keyword(name="null")) | Binary(right=Keyword(name="null")):
+            return True
+        case For(condition=condition):
+            return condition is not None and use.consuming_loop is not None
+        case Conditional(yes=yes, no=no):
+            # A conditional only converts its results once all types are known, and then the apply can fail.
+            # For example, the port of `on ? { id = try(…), port = 80 } : {}` is 80 in the plan, but "80" in the apply.
+            kinds = _kinds_in(use.value(yes)) | _kinds_in(use.value(no))
+            return Kind.STRING in kinds and bool(kinds & {Kind.NUMBER, Kind.BOOL})
+    return False
+
+
+def _kinds_in(value: Value) -> frozenset[Kind]:
+    return value.type.kinds.union(*map(_kinds_in, set(value.members)))
 
 
 def is_resource_argument(context: NodeContext) -> bool:
@@ -81,8 +111,11 @@ def _why_no_index(splat: Splat, index: str) -> str | None:
 
 
 def _why_no_try(idiom: OldIdiom) -> str | None:
-    if lacks_try_function(idiom.context.module):
+    context = idiom.context
+    if lacks_try_function(context.module):
         return "The module's Terraform has no `try`"
+    if any(_needs_type(context.attribute.context_of(node)) for node in (*context.parents, context.node)):
+        return "The code around the idiom depends on its type"
     for splat in idiom.splats:
         # Only allow one name, because `try(x[0].tags.Name, "")` would hide a missing tag.
         if len(splat.site.each_steps) > 1:
@@ -93,6 +126,6 @@ def _why_no_try(idiom: OldIdiom) -> str | None:
     # For example, `coalescelist(x[*].id, [var.token])[0]` is sensitive even if `x` is on.
     first, *later = idiom.splats
     is_later_sensitive = any(splat.context.value().sensitive_within is Tristate.YES for splat in later)
-    if first.context.consuming_function == "coalescelist" and (idiom.fallback_reads or is_later_sensitive):
+    if first.context.consuming_function == "coalescelist" and (idiom.is_fallback_computed or is_later_sensitive):
         return "The result may stop being sensitive"
     return None

@@ -17,13 +17,14 @@ from splat_ls.splat.convert.conversion import Conversion
 from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar, old_idiom
 from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instance_value
-from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.module.variables import is_nullable
+from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
 
 
 def modern_idiom(context: NodeContext) -> Iterator[Conversion]:
-    """Yields the modern forms of an old idiom, best first. Only the first form can lack `why_menu_only`.
+    """Yields the modern forms of an old idiom, best first. Only the first form is ever applied in bulk.
 
     Yields nothing for other nodes, or if the first form could change the value.
     """
@@ -50,7 +51,7 @@ def _needs_try(idiom: OldIdiom) -> bool:
     """Returns whether the new code has to keep the idiom's other choices."""
     first, *later = idiom.splats
     # Keep a choice that reads something, even if it's never taken, because the resource also waits for that choice.
-    if later or idiom.fallback_reads:
+    if later or idiom.is_fallback_computed:
         return True
     if idiom.fallback is None:
         return False
@@ -84,9 +85,16 @@ def _accepts_null(context: NodeContext) -> bool:
     for use in final_uses(context, passes_on=_passes_null_on):
         if use.consumer and use.consuming_function not in ("coalesce", "jsonencode", "yamlencode"):
             return False
-        if not use.consumer and not all(map(_accepts_null, readers_in_child(use.attribute))):
+        if use.is_for_each or (not use.consumer and not _child_accepts_null(use.attribute)):
             return False
     return True
+
+
+def _child_accepts_null(argument: AttributeContext) -> bool:
+    variable = argument.child.declaration(argument.child_variable) if argument.child else None
+    if variable and not is_nullable(variable):
+        return False
+    return all(map(_accepts_null, readers_in_child(argument)))
 
 
 def _passes_null_on(use: NodeContext) -> bool:

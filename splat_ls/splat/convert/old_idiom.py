@@ -16,8 +16,8 @@ from splat_ls.hcl.syntax.nodes import (
     literal_text,
     step_name,
     unwrap,
+    walk,
 )
-from splat_ls.hcl.syntax.used_names import UsedNames
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count
@@ -36,8 +36,8 @@ class OldIdiom(Record):
     index: str = "0"
     fallback: str | None = None
     """The code of the fallback, such as `""`."""
-    fallback_reads: bool = False
-    """Whether the fallback has a reference, as `var.id` does."""
+    is_fallback_computed: bool = False
+    """Whether the fallback has a reference or a call, as `var.id` and `sensitive("a")` do."""
 
 
 def old_idiom(context: NodeContext) -> OldIdiom | None:
@@ -95,8 +95,8 @@ def _first(context: NodeContext, list_: Expression) -> OldIdiom | None:
         is_like_fallback = default.is_primitive and not splat.context.value().each.type.kinds
         if default.is_collection or not (is_scalar(splat) or is_like_fallback):
             return None
-    fallback_reads = bool(UsedNames.of(fallback).references)
-    return OldIdiom(context, found, fallback=context.placed.text_of(fallback), fallback_reads=fallback_reads)
+    is_computed = any(isinstance(node, Variable | Call) for node in walk(fallback))
+    return OldIdiom(context, found, fallback=context.placed.text_of(fallback), is_fallback_computed=is_computed)
 
 
 def _only_item(node: Expression) -> Expression | None:

@@ -23,7 +23,7 @@ class LegacyIdiom(ExpressionRule):
 
         join("", aws_vpc.main[*].id)    # use `try(aws_vpc.main[0].id, "")`
 
-    This rule is off by default. Once you turn it on, `fix --unsafe` rewrites each idiom that it reports.
+    This rule is off by default. Once you turn it on, `fix --unsafe` rewrites the idioms.
     """
 
     code = "legacy-idiom"

@@ -13,6 +13,7 @@ resource "aws_vpc" "two" { count = 2 }
 resource "other_thing" "a" { count = var.on ? 1 : 0 }
 """,
     "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { input = var.id }\n',
+    "requires/main.tf": 'variable "id" { nullable = false }\n',
     "inserts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { input = "${var.id}/*" }\n',
 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
@@ -53,6 +54,8 @@ def test_one_comes_second(text):
         OUTPUT % f'{JOIN} != ""',
         f"locals {{ id = {JOIN} }}\n" + OUTPUT % '"${local.id}/*"',
         CALL % "inserts" % JOIN,
+        CALL % "requires" % JOIN,
+        f'resource "aws_eip" "a" {{ for_each = {{ a = {JOIN} }} }}\n',
         'terraform { required_version = "~> 0.14.0" }\n' + OUTPUT % JOIN,
     ],
 )
