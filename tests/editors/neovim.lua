@@ -44,6 +44,42 @@ for _, name in ipairs({ "new.tf", "new.tofu" }) do
   passes(name, function() return has("legacy-splat") end)
 end
 
+local IDIOMS = {
+  'variable "on" { type = bool }',
+  'resource "aws_vpc" "main" { count = var.on ? 1 : 0 }',
+  'output "id" { value = join("", aws_vpc.main[*].id) }',
+  'output "arn" { value = element(concat(aws_vpc.main.*.arn, [""]), 0) }',
+}
+local CONVERTED = {
+  IDIOMS[1],
+  IDIOMS[2],
+  'output "id" { value = try(aws_vpc.main[0].id, "") }',
+  'output "arn" { value = try(aws_vpc.main[0].arn, "") }',
+}
+local titles
+local show_menu = vim.ui.select
+vim.ui.select = function(items, options, on_choice)
+  titles = vim.tbl_map(options.format_item, items)
+  vim.api.nvim_feedkeys("3\r", "t", false) -- Neovim's own menu blocks this script, so type the answer ahead.
+  show_menu(items, options, on_choice)
+end
+local legacy = vim.fn.tempname()
+vim.fn.mkdir(legacy)
+vim.fn.writefile(IDIOMS, legacy .. "/main.tf")
+vim.cmd.edit({ legacy .. "/main.tf", bang = true })
+passes("a file with old idioms", function() return has("legacy-splat") end)
+vim.api.nvim_feedkeys("3Gfjgra", "tx", false)
+passes("the menu on an old idiom", function()
+  return titles ~= nil
+    and vim.startswith(titles[1], 'Convert to `try(aws_vpc.main[0].id, "")`')
+    and vim.startswith(titles[2], "Convert to `one(aws_vpc.main[*].id)`")
+    and titles[3] == "Convert all 2 old idioms in this file"
+end)
+passes("convert all old idioms", function() return vim.deep_equal(vim.fn.getline(1, "$"), CONVERTED) end)
+vim.api.nvim_feedkeys("u", "tx", false)
+passes("one Undo restores all old idioms", function() return vim.deep_equal(vim.fn.getline(1, "$"), IDIOMS) end)
+vim.cmd.buffer("new.tofu")
+
 -- The buffer changes while the menu is open, as it does when an auto-save fixes the splat.
 local choose
 vim.ui.select = function(actions, _, on_choice)

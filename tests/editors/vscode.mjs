@@ -1,5 +1,5 @@
 // Edits a module in VS Code, from the first squiggle to a file fixed on save.
-// A second window starts with a tfvars file, shows inlay hints, and fixes the whole workspace.
+// A second window starts with a tfvars file, shows inlay hints, fixes the whole workspace, and converts old idioms.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,6 +17,16 @@ const SERVICES = `variable "services" { type = map(object({ image = string, repl
 `;
 const WORKERS = `resource "terraform_data" "worker" { for_each = toset(["a", "b"]) }
 output "inputs" { value = terraform_data.worker[*].input }
+`;
+const IDIOMS = `variable "on" { type = bool }
+resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
+output "id" { value = join("", aws_vpc.main[*].id) }
+output "arn" { value = element(concat(aws_vpc.main.*.arn, [""]), 0) }
+`;
+const CONVERTED = `variable "on" { type = bool }
+resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
+output "id" { value = try(aws_vpc.main[0].id, "") }
+output "arn" { value = try(aws_vpc.main[0].arn, "") }
 `;
 
 await withWorkbench({ vsix, module, pictures }, async (page, folder) => {
@@ -245,4 +255,33 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await page.screenshot({ path: path.join(pictures, "no-safe-fixes.png"), animations: "disabled" });
   assert.ok(await line(code("open", "[*]")).isVisible()); // The second command has changed nothing.
   step("fix all in a file, and the message if there's no safe fix");
+
+  write("idioms.tf", IDIOMS);
+  await inExplorer("idioms.tf").dblclick();
+  await colored(line("join("), "output").waitFor();
+  await squiggle(page, "info").waitFor();
+  await line("join(").getByText("join").click();
+  await page.locator(".lightBulbWidget, [class*=codicon-gutter-lightbulb]").first().waitFor();
+  await openActions(page);
+  const actions = page.locator(".action-widget .monaco-list-row.action");
+  const [first, second, third] = await actions.allInnerTexts();
+  assert.match(first, /^Convert to `try\(aws_vpc.main\[0\].id, ""\)`/);
+  assert.match(second, /^Convert to `one\(aws_vpc.main\[\*\].id\)`/);
+  assert.equal(third, "Convert all 2 old idioms in this file");
+  await page.screenshot({ path: path.join(pictures, "idioms-menu.png"), animations: "disabled" });
+  step("the menu on an old idiom");
+
+  const savedIdioms = async () => {
+    const unsaved = page.locator(".tab.dirty", { hasText: "idioms.tf" });
+    await unsaved.waitFor();
+    await page.keyboard.press("Control+S");
+    await unsaved.waitFor({ state: "detached" });
+    return readFileSync(path.join(folder, "idioms.tf"), "utf8");
+  };
+  await actions.nth(2).click();
+  assert.equal(await savedIdioms(), CONVERTED);
+  await page.screenshot({ path: path.join(pictures, "idioms-converted.png"), animations: "disabled" });
+  await page.keyboard.press("Control+Z");
+  assert.equal(await savedIdioms(), IDIOMS);
+  step("convert all old idioms, and one Undo");
 });

@@ -19,6 +19,14 @@ const rpc = require("vscode-jsonrpc/node");
 
 const ADDRESS = "http://localhost/";
 const HOSTS = 'locals {\n  hosts = [{ id = "i-1" }]\n  ids   = local.hosts.*.id\n}';
+const IDIOMS = `variable "on" { type = bool }
+resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
+output "id" { value = join("", aws_vpc.main[*].id) }
+output "arn" { value = element(concat(aws_vpc.main.*.arn, [""]), 0) }`;
+const CONVERTED = `variable "on" { type = bool }
+resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
+output "id" { value = try(aws_vpc.main[0].id, "") }
+output "arn" { value = try(aws_vpc.main[0].arn, "") }`;
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
@@ -255,6 +263,20 @@ moved {
   await opened.getByRole("button", { name: 'terraform_data.web["green"].id' }).first().click();
   await opened.locator(".cm-line", { hasText: 'value = terraform_data.web["green"].id' }).waitFor();
   await opened.locator("#all", { hasText: "No findings" }).waitFor();
+});
+
+test("a click converts all old idioms, and one Undo restores them", async (context) => {
+  const own = await openOwnPage(context, linkTo(IDIOMS));
+  await own.locator("#all", { hasText: "1 finding" }).waitFor();
+  await splat(own, "join(").first().click();
+  await own.locator("#here button", { hasText: "main[0].id" }).waitFor(); // The page opens on the other idiom's menu.
+  const [first, second] = await own.locator("#here button").allInnerTexts();
+  assert.match(first, /^Convert to try\(aws_vpc.main\[0\].id, ""\)/);
+  assert.match(second, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
+  await buttonOf(own, "Convert all 2 old idioms in this file").click();
+  await waitForText(own, CONVERTED);
+  await buttonOf(own, "Undo").click();
+  await waitForText(own, IDIOMS);
 });
 
 test("an example, a fix and Undo get no verdict until the check has finished", async (context) => {
