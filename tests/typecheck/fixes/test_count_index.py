@@ -166,3 +166,10 @@ def test_a_position_never_becomes_the_key_of_an_instance(for_each, value):
 )
 def test_a_position_can_still_build_a_key(value):
     assert repair("var.tiers", LIST, f"input = {value}") == "update index(var.zones, each.value)"
+
+
+@pytest.mark.parametrize(
+    ("for_each", "advice"), [(LIST, None), ("{ for i, zone in var.zones : i => zone }", "update tonumber(each.key)")]
+)
+def test_only_the_own_position_is_a_key_of_a_block_with_positions(for_each, advice):
+    assert repair("{ for i, name in var.names : i => name }", for_each, "input = X[count.index].id") == advice
