@@ -34,6 +34,7 @@ PLACES = [
     'locals { NAME = IDIOM }\nresource "terraform_data" "NAME" { count = local.NAME != null ? 1 : 0 }',
     'resource "terraform_data" "NAME" {\n  triggers_replace = flatten([IDIOM, ["a"]])[1]\n}',
     'resource "terraform_data" "NAME" {\n  triggers_replace = var.on ? { id = IDIOM, port = 80 } : {}\n}',
+    'module "NAME" {\n  source = "./converts"\n  map    = { id = IDIOM, port = 80 }\n}',
     'output "NAME" {\n  value     = IDIOM\n  sensitive = true\n}',
     'module "NAME" {\n  source = "./stores"\n  id     = IDIOM\n}',
     'module "NAME" {\n  source = "./counts"\n  id     = IDIOM\n}',
@@ -82,6 +83,7 @@ resource "terraform_data" "late" {}
 resource "terraform_data" "spare" { count = var.on ? 0 : 1 }
 """,
     "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { triggers_replace = var.id }\n',
+    "converts/main.tf": 'variable "map" { type = map(any) }\nresource "terraform_data" "a" { input = var.map }\n',
     "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
 }
 SOURCE = """resource "terraform_data" "x%d" {

@@ -30,6 +30,7 @@ module "remote" {
 CHILDREN = {
     "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { input = var.id }\n',
     "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
+    "flattens/main.tf": 'variable "id" {}\noutput "ids" { value = flatten([var.id, "a"]) }\n',
     "returns/main.tf": 'variable "id" {}\noutput "id" { value = var.id }\n',
 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
@@ -107,6 +108,7 @@ def test_what_an_idiom_becomes(splat_ls, old, new, star):
         f'formatlist("%s-%s", ["a", "b"], {JOIN})',
         f"{JOIN} != null",
         f"var.on ? {{ id = {JOIN}, port = 80 }} : {{}}",
+        f"tomap({{ id = {JOIN}, on = var.on }})",
         "length(aws_vpc.a) > 0 ? aws_vpc.a[0].id : null",
         # The new code would be invalid, or lose a comment.
         'join("", aws_vpc.a[*]["id"])',
@@ -137,6 +139,7 @@ def test_what_stays(splat_ls, code):
         (RESOURCE % "name = var.on ? %s : null", JOIN, TRY),
         ('data "aws_eip" "x" {\n  count = var.on ? 1 : 0\n  name = %s\n}\n', JOIN, TRY),
         (CALL % "stores", JOIN, TRY),
+        (CALL % "stores" % '{ id = %s, name = "a" }', JOIN, TRY),
         (OUTPUT % 'var.on ? [%s] : ["a"]', JOIN, TRY),
         ("locals { a = [%s] }\n" + OUTPUT % "[for id in local.a : upper(id)]", JOIN, TRY),
         ('check "x" {\n  assert {\n    condition = %s != ""\n  }\n}\n', JOIN, TRY),
@@ -161,6 +164,8 @@ def test_what_each_place_gets(splat_ls, place, old, new):
         f'resource "terraform_data" "x" {{ input = {JOIN} }}\n' + COUNTED % "terraform_data.x.input",
         f"locals {{ a = {{ id = {JOIN} }} }}\n" + OUTPUT % "[for key, id in local.a : key if id != null]",
         CALL % "counts" % JOIN,
+        CALL % "flattens" % JOIN,
+        CALL % "stores" % f"{{ id = {JOIN}, port = 80 }}",
         CALL % "returns" % JOIN + COUNTED % "module.m.id",
         RESOURCE % f'dynamic "a" {{\nfor_each = {JOIN} != null ? [1] : []\ncontent {{}}\n}}',
         'terraform { required_version = "0.12.19" }\n' + OUTPUT % JOIN,

@@ -6,19 +6,20 @@ These limits take the place of fix validation, which only notices the failures t
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from splat_ls.base.queries import ANY_EDIT
-from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, For, Keyword
+from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, For, Keyword, Node
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar
-from splat_ls.terraform.index.declaration import owner_address
+from splat_ls.terraform.index.declaration import called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.required_version import lacks_try_function
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import final_uses, repetition_readers
+from splat_ls.terraform.semantic.readers import final_uses, readers_in_child, repetition_readers
 from splat_ls.terraform.semantic.references import whole_block
 from splat_ls.terraform.semantic.splats import Splat
 
@@ -53,8 +54,13 @@ def _has_demanding_reader(attribute: AttributeContext) -> bool:
     """
     # Depend on the attribute's own block, so that an edit of that block frees the cached answer.
     attribute.module.record(owner_address(attribute.placed) or ANY_EDIT)
-    uses = final_uses(attribute.root, passes_on=lambda use: not _needs_type(use))
-    return any(repetition_readers(attribute)) or any(use.consumer for use in uses)
+    return any(repetition_readers(attribute)) or _reaches_typed_use(attribute.root)
+
+
+def _reaches_typed_use(context: NodeContext) -> bool:
+    """Follows a value through all expressions, locals and called modules, until `_needs_type` holds."""
+    uses = final_uses(context, passes_on=lambda use: not _needs_type(use))
+    return any(_needs_type(use) or any(map(_reaches_typed_use, readers_in_child(use.attribute))) for use in uses)
 
 
 def _needs_type(use: NodeContext) -> bool:
@@ -64,18 +70,29 @@ def _needs_type(use: NodeContext) -> bool:
     For example, all of `flatten([try(x[0].id, ""), "a"])` is then unknown, so the plan replaces the readers of "a".
     """
     match use.consumer:
-        case Call(name=name):
-            return name in ("flatten", "formatlist")
+        case Call(name="flatten" | "formatlist"):
+            return True
         case Binary(left=Keyword(name="null")) | Binary(right=Keyword(name="null")):
             return True
         case For(condition=condition):
             return condition is not None and use.consuming_loop is not None
         case Conditional(yes=yes, no=no):
-            # A conditional only converts its results once all types are known, and then the apply can fail.
-            # For example, the port of `on ? { id = try(…), port = 80 } : {}` is 80 in the plan, but "80" in the apply.
-            kinds = _kinds_in(use.value(yes)) | _kinds_in(use.value(no))
-            return Kind.STRING in kinds and bool(kinds & {Kind.NUMBER, Kind.BOOL})
+            return _mixes_types(use, [yes, no])
+        case Call(name="tomap" | "tolist" | "toset" | "coalesce", arguments=arguments):
+            return _mixes_types(use, arguments)
+        case None if called_name(use.placed):
+            return _mixes_types(use, [use.outer.node])  # The variable's type may be `map(any)`.
     return False
+
+
+def _mixes_types(context: NodeContext, nodes: Sequence[Node]) -> bool:
+    """Returns whether the values of `nodes` hold both strings and numbers or bools.
+
+    The engines only give such members a common type once all types are known, and the apply can then fail.
+    For example, the port of `tomap({ id = try(…), port = 80 })` is 80 in the plan, but "80" in the apply.
+    """
+    kinds = {kind for node in nodes for world in (context, context.in_plan) for kind in _kinds_in(world.value(node))}
+    return Kind.STRING in kinds and not kinds.isdisjoint({Kind.NUMBER, Kind.BOOL})
 
 
 def _kinds_in(value: Value) -> frozenset[Kind]:
