@@ -20,7 +20,7 @@ _SELECTED: Final = Settings(rules={LegacyIdiom.code: Severity.INFORMATION})
 
 
 def idioms_in_file(tree: Tree, module: Module) -> tuple[PlacedFinding, ...]:
-    """Returns the findings of `check --select legacy-idiom`, whatever the user's settings are.
+    """Returns the findings of `check --select legacy-idiom` that have a fix, whatever the user's settings are.
 
     Each attribute's findings are cached, because every menu on an idiom counts them, and 200 idioms take 0.1 s.
     """
@@ -28,7 +28,7 @@ def idioms_in_file(tree: Tree, module: Module) -> tuple[PlacedFinding, ...]:
     for section, start in tree.start_of.items():
         for placed in filter(may_have_idiom, section.attributes()):
             findings = AttributeContext(module, placed).cached(idioms_in_file, _idioms_in_attribute)
-            found += [(start + placed.start, finding) for finding in findings]
+            found += [(start + placed.start, finding) for finding in findings if finding.fixes]
     return unsuppressed(found, tree, RULES)
 
 

@@ -16,6 +16,7 @@ locals {
   second  = element(concat(aws_vpc.a[*].arn, [""]), 0)
   third   = concat(aws_vpc.a[*].cidr_block, [""])[0]
   ignored = join("-", aws_vpc.a[*].id) # splat-ls: ignore[legacy-idiom]
+  noted   = join("+", /* Only one. */ aws_vpc.a[*].id)
   waits   = element(aws_subnet.two[*].id, 0)
 }
 """
@@ -76,6 +77,6 @@ def test_a_file_that_another_module_shares_is_not_converted(tmp_path):
 
 def test_fix_all_converts_no_idiom_even_if_the_rule_is_on(tmp_path):
     file = Editor(tmp_path, options=RULE_ON).open("main.tf", TEXT)
-    assert file.codes.count("legacy-idiom") == 3
+    assert file.codes.count("legacy-idiom") == 4
     (action,) = file.actions(0, only=["source.fixAll"])
     assert file.after(action) == TEXT.replace(".*.", "[*].")

@@ -110,12 +110,11 @@ def test_what_an_idiom_becomes(splat_ls, old, new, star):
         f"var.on ? {{ id = {JOIN}, port = 80 }} : {{}}",
         f"tomap({{ id = {JOIN}, on = var.on }})",
         "length(aws_vpc.a) > 0 ? aws_vpc.a[0].id : null",
-        # The new code would be invalid, or lose a comment.
+        # The new code would be invalid.
         'join("", aws_vpc.a[*]["id"])',
         'join("", aws_vpc.a[*].name)',
         'false ? join("", aws_vpc.a[*].name) : ""',
         'join("", aws_vpc.never[*].id)',
-        'join("", /* Only one. */ aws_vpc.a[*].id)',
         # The old code fails.
         "element(aws_vpc.b[*].id, 0)",
         "concat(aws_vpc.a[*].id, [var.undeclared])[0]",
@@ -179,6 +178,13 @@ def test_places_that_stay(splat_ls, text):
 def test_an_idiom_stays_if_it_fails_in_one_environment(splat_ls):
     text = OUTPUT % "element(aws_vpc.a[*].id, 0)"
     assert fixed(splat_ls, text, {"a.tfvars": "on = true\n", "b.tfvars": "on = false\n"}) == text
+
+
+def test_an_idiom_is_only_listed_if_its_fix_would_lose_a_comment(splat_ls):
+    text = OUTPUT % 'join("", /* Only one. */ aws_vpc.a[*].id)'
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text})
+    assert "1 finding left" in splat_ls(FIX).out
+    assert splat_ls.read("main.tf") == text
 
 
 def test_a_test_file_stays(splat_ls):

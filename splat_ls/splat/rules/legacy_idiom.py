@@ -76,11 +76,11 @@ locals {
                 continue
             if _may_fail(context) or any(map(context.span().contains, undeclared)):
                 continue
+            reported = context
             fix = rewrite(context, form)
-            if isinstance(fix, Fix):
-                reported = context
-                proved = as_unsafe(replace(fix, needs_validation=False))
-                yield Violation(context, f"{code_span(_outline(context))} is an old idiom", fixes=[proved])
+            # There's no fix if a comment would be lost.
+            fixes = [as_unsafe(replace(fix, needs_validation=False))] if isinstance(fix, Fix) else []
+            yield Violation(context, f"{code_span(_outline(context))} is an old idiom", fixes=fixes)
 
 
 def may_have_idiom(placed: PlacedAttribute) -> bool:
