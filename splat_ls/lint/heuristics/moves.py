@@ -178,7 +178,7 @@ def _judge_positions(module: Module, keys: KeyList, moved: Mapping[int, str]) ->
     if not _is_sorted([literal_positions[key] for key in in_old_order if key in literal_positions]):
         return Positions.WRONG
 
-    # A plan's list only counts if it has all moved keys, because the moves may be for another environment.
+    # Only a list with all moved keys can show a wrong order, because the moves may be for another environment.
     in_plans = list(_positions_in_plans(module, keys))
     complete = [listed for listed in in_plans if listed.keys() >= {*in_old_order}]
     if complete and not any(_is_sorted([listed[key] for key in in_old_order]) for listed in complete):

@@ -98,7 +98,10 @@ def _child_accepts_null(argument: AttributeContext) -> bool:
 
 
 def _passes_null_on(use: NodeContext) -> bool:
-    """Returns whether null can go into a consumer's result. A list doesn't count, because providers refuse `[null]`."""
+    """Returns whether null can go into a consumer's result.
+
+    A list doesn't count, because many functions refuse a null element. For example, `join(",", [null])` fails.
+    """
     match use.consumer:
         case Conditional(condition=operand) | ObjectItem(key=operand):
             return use.node is not operand

@@ -66,7 +66,7 @@ def _is_string(splat: Splat) -> bool:
     if element.type.kinds or not splat.site.each_steps:
         return element.type.kind is Kind.STRING
     # If the type is unknown, the name decides, but only for the names that providers nearly always give to strings.
-    # For example, `role_arn` counts. `project_id` doesn't, because hundreds of names that end in `_id` are numbers.
+    # For example, `role_arn` counts. `project_id` doesn't, because hundreds of such names have other types.
     name = step_name(splat.site.each_steps[-1]) or ""
     return name in ("id", "name", "arn") or name.endswith("_arn")
 
