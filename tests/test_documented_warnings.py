@@ -8,6 +8,7 @@ from typing import get_args, get_type_hints
 
 from splat_ls.lint.fixes.fix import FixWarning
 from splat_ls.splat.convert.conversion import Assumption, Conversion
+from splat_ls.splat.convert.modernize import TRY_WARNING
 
 ROOT = Path(__file__).parents[1]
 DESCRIPTIONS = {
@@ -55,12 +56,15 @@ def remarks():
     """Yields the remarks in the source code, and the conditions of conversions."""
     for path in (ROOT / "splat_ls").glob("*/**/*.py"):
         source = path.read_text("utf-8")
-        if not re.search(r"\b(remark|guess|Assumption)\b", source):
+        if not re.search(r"\b(remark|guess|Assumption|Limit)\b", source):
             continue
         constants = vars(import_module(".".join(path.relative_to(ROOT).with_suffix("").parts)))
         for node in ast.walk(ast.parse(source)):
             match node:
-                case ast.Call(func=ast.Name(id="guess"), args=[_, remark]):
+                case (
+                    ast.Call(func=ast.Name(id="guess"), args=[_, remark])
+                    | ast.Call(func=ast.Name(id="Limit"), keywords=[ast.keyword(value=remark)])
+                ):
                     yield from texts_in(remark, constants)
                 case (
                     ast.keyword(arg="remark", value=remark) | ast.Assign(targets=[ast.Name(id="remark")], value=remark)
@@ -86,13 +90,13 @@ def effects_of_conversions():
         {"may_add_sensitivity": True},
     ]
     # A new field of `Conversion` may add a warning, so it has to be listed here.
-    other_fields = {"code", "assumptions", "doubt", "remark", "why_menu_only"}
+    other_fields = {"code", "assumptions", "doubt", "remark", "needs_warning"}
     assert other_fields.union(*effects) == set(get_type_hints(Conversion))
     return {Conversion("", **effect).title_remark for effect in effects}
 
 
 def test_the_table_has_each_warning_and_no_other():
     warnings = {warning.value for kind in get_args(FixWarning) for warning in kind}
-    labels = {*warnings, *remarks(), *effects_of_conversions()}
+    labels = {*warnings, TRY_WARNING, *remarks(), *effects_of_conversions()}
     assert documented() == labels - DESCRIPTIONS
     assert labels >= DESCRIPTIONS

@@ -1,46 +1,42 @@
-"""Finds the old idioms that "Convert all old idioms in this file" rewrites."""
+"""Finds the old idioms of a whole file, whatever the user's settings are."""
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Iterator
 
-from splat_ls.base.span import TextEdit
+from splat_ls.base.span import Offset, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.fixes.fix import compatible
-from splat_ls.lint.settings import Settings, Severity
 from splat_ls.rules import RULES
-from splat_ls.runner.attribute_checker import FOR_OWN_MESSAGES, try_check_attribute
-from splat_ls.runner.file_checker import in_file, unsuppressed
-from splat_ls.runner.finding import Finding, PlacedFinding
-from splat_ls.splat.rules.legacy_idiom import LegacyIdiom, may_have_idiom
+from splat_ls.runner.file_checker import comments_in
+from splat_ls.runner.suppression import Suppressions
+from splat_ls.splat.convert.modernize import Verdict, modern_idioms
+from splat_ls.splat.rules.legacy_idiom import LegacyIdiom
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext
 
-_SELECTED: Final = Settings(rules={LegacyIdiom.code: Severity.INFORMATION})
 
-
-def idioms_in_file(tree: Tree, module: Module) -> tuple[PlacedFinding, ...]:
-    """Returns the findings of `check --select legacy-idiom` that have a fix, whatever the user's settings are.
-
-    Each attribute's findings are cached, because every menu on an idiom counts them, and 200 idioms take 0.1 s.
-    """
-    found: list[PlacedFinding] = []
+def idioms_in_file(tree: Tree, module: Module) -> Iterator[tuple[Offset, Verdict]]:
+    """Yields `(section_start, verdict)` for each idiom that no ignore comment hides."""
+    module = module.for_file(tree)
+    comments = comments_in(tree, RULES)
     for section, start in tree.start_of.items():
-        for placed in filter(may_have_idiom, section.attributes()):
-            findings = AttributeContext(module, placed).cached(idioms_in_file, _idioms_in_attribute)
-            found += [(start + placed.start, finding) for finding in findings if finding.fixes]
-    return unsuppressed(found, tree, RULES)
+        # The search for `*` is a fast path, because most sections have no splat.
+        if "*" not in section.text:
+            continue
+        for placed in section.attributes():
+            for verdict in modern_idioms(AttributeContext.of(module, placed)):
+                if not is_ignored(verdict, start, comments):
+                    yield start, verdict
+
+
+def is_ignored(verdict: Verdict, section_start: Offset, comments: Suppressions) -> bool:
+    context = verdict.idiom.context
+    offsets = (section_start + context.placed.start, section_start + context.span().start)
+    return comments.hides(LegacyIdiom.code, offsets)
 
 
 def idiom_edits(tree: Tree, module: Module) -> tuple[TextEdit, ...]:
     """Returns the edits that `fix --unsafe --select legacy-idiom` makes in a file."""
-    return compatible(finding.best_fix for finding in in_file(idioms_in_file(tree, module)))
-
-
-def _idioms_in_attribute(attribute: AttributeContext) -> list[Finding]:
-    """Returns findings whose offsets count from the attribute's start, so that they stay valid if the code moves."""
-    placed = attribute.placed
-    findings, unchecked = try_check_attribute(placed, attribute.module, [LegacyIdiom()], _SELECTED, FOR_OWN_MESSAGES)
-    if unchecked and unchecked.crash:
-        raise unchecked.crash
-    return [finding.shifted(-placed.start) for finding in findings]
+    idioms = idioms_in_file(tree, module)
+    return compatible(fix.shifted(start) for start, verdict in idioms if (fix := verdict.bulk_fix))

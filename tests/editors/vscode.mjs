@@ -267,7 +267,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   const [first, second, third] = await actions.allInnerTexts();
   assert.match(first, /^Convert to `try\(aws_vpc.main\[0\].id, ""\)`/);
   assert.match(second, /^Convert to `one\(aws_vpc.main\[\*\].id\)`/);
-  assert.equal(third, "Convert all 2 old idioms in this file");
+  assert.equal(third, "Convert old idioms in this file (may make other values unknown until apply)");
   await page.screenshot({ path: path.join(pictures, "idioms-menu.png"), animations: "disabled" });
   step("the menu on an old idiom");
 
@@ -283,5 +283,5 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   await page.screenshot({ path: path.join(pictures, "idioms-converted.png"), animations: "disabled" });
   await page.keyboard.press("Control+Z");
   assert.equal(await savedIdioms(), IDIOMS);
-  step("convert all old idioms, and one Undo");
+  step("convert the old idioms, and one Undo");
 });

@@ -265,7 +265,7 @@ moved {
   await opened.locator("#all", { hasText: "No findings" }).waitFor();
 });
 
-test("a click converts all old idioms, and one Undo restores them", async (context) => {
+test("a click converts the old idioms, and one Undo restores them", async (context) => {
   const own = await openOwnPage(context, linkTo(IDIOMS));
   await own.locator("#all", { hasText: "1 finding" }).waitFor();
   await splat(own, "join(").first().click();
@@ -273,7 +273,7 @@ test("a click converts all old idioms, and one Undo restores them", async (conte
   const [first, second] = await own.locator("#here button").allInnerTexts();
   assert.match(first, /^Convert to try\(aws_vpc.main\[0\].id, ""\)/);
   assert.match(second, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
-  await buttonOf(own, "Convert all 2 old idioms in this file").click();
+  await buttonOf(own, "Convert old idioms in this file (may make other values unknown until apply)").click();
   await waitForText(own, CONVERTED);
   await buttonOf(own, "Undo").click();
   await waitForText(own, IDIOMS);

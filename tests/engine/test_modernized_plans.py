@@ -3,6 +3,7 @@
 One module has each idiom in each place, for each switch. Some combinations must stay, so the engine judges those too.
 """
 
+import re
 from itertools import product
 from pathlib import Path
 
@@ -34,6 +35,9 @@ PLACES = [
     'locals { NAME = IDIOM }\nresource "terraform_data" "NAME" { count = local.NAME != null ? 1 : 0 }',
     'resource "terraform_data" "NAME" {\n  triggers_replace = flatten([IDIOM, ["a"]])[1]\n}',
     'resource "terraform_data" "NAME" {\n  triggers_replace = var.on ? { id = IDIOM, port = 80 } : {}\n}',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = null != IDIOM\n}',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = toset([IDIOM, 80])\n}',
+    'resource "terraform_data" "NAME" {\n  triggers_replace = coalesce(80, IDIOM)\n}',
     'module "NAME" {\n  source = "./converts"\n  map    = { id = IDIOM, port = 80 }\n}',
     'output "NAME" {\n  value     = IDIOM\n  sensitive = true\n}',
     'module "NAME" {\n  source = "./stores"\n  id     = IDIOM\n}',
@@ -64,6 +68,30 @@ PLACES_IN_REFRESH = [
     'module "NAME" {\n  source = "./stores"\n  count  = SWITCH\n  id     = IDIOM\n}',
 ]
 """Places that only exist with `X`, but that `-refresh-only` evaluates before `X` is created."""
+SIZES = ["var.size", "var.on ? var.size : 0", "local.off ? 0 : var.size", "var.on ? 1 : var.size", "var.size + 1"]
+SIZED_READERS = [
+    ("var.on ? var.size : 0", "IDIOM"),
+    ('local.off || var.name == "" ? 0 : var.size', "IDIOM"),
+    ("var.size", 'var.on ? IDIOM : "none"'),
+    ("var.size", 'try(IDIOM, "none")'),
+]
+"""Each entry is `(count, value)` for a block that reads its own element of each block in `SIZES`."""
+NUMBER_CALLED_ID = """
+resource "terraform_data" "account" {
+  count = var.on ? 1 : 0
+  input = jsondecode(file("account.json"))
+}
+resource "terraform_data" "grant" {
+  count            = var.on ? 1 : 0
+  triggers_replace = join("", terraform_data.account[*].output.id)
+}
+"""
+OVERRIDDEN = """
+resource "terraform_data" "overridden" {
+  count            = var.size
+  triggers_replace = element(terraform_data.sized0[*].id, count.index)
+}
+"""
 ENABLED = """
 resource "terraform_data" "enabled" {
   triggers_replace = join("", terraform_data.x0[*].id)
@@ -73,6 +101,7 @@ resource "terraform_data" "enabled" {
 FILES = {
     "variables.tf": """
 variable "on" { type = bool }
+variable "size" { default = 2 }
 variable "name" { default = "web" }
 variable "token" {
   default   = "secret"
@@ -82,6 +111,8 @@ locals { off = !var.on }
 resource "terraform_data" "late" {}
 resource "terraform_data" "spare" { count = var.on ? 0 : 1 }
 """,
+    "account.json": '{ "id": 5 }',
+    "override.tf": 'resource "terraform_data" "overridden" { count = 3 }\n',
     "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { triggers_replace = var.id }\n',
     "converts/main.tf": 'variable "map" { type = map(any) }\nresource "terraform_data" "a" { input = var.map }\n',
     "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
@@ -93,8 +124,17 @@ SOURCE = """resource "terraform_data" "x%d" {
 }"""
 
 
+def sized_blocks():
+    for size_number, size in enumerate(SIZES):
+        yield f'resource "terraform_data" "sized{size_number}" {{ count = {size} }}'
+        idiom = f"element(terraform_data.sized{size_number}[*].id, count.index)"
+        for number, (count, value) in enumerate(SIZED_READERS):
+            body = f"  count = {count}\n  triggers_replace = {value.replace('IDIOM', idiom)}\n"
+            yield f'resource "terraform_data" "reader{size_number}_{number}" {{\n{body}}}'
+
+
 def generated_module():
-    blocks = []
+    blocks = [NUMBER_CALLED_ID, OVERRIDDEN, *sized_blocks()]
     combinations = [
         *product(IDIOMS, PLACES + PLACES_WITH_INSTANCE + PLACES_IN_REFRESH),
         *product(IDIOMS_WITH_INSTANCE, PLACES_WITH_INSTANCE),
@@ -121,8 +161,9 @@ def test_the_first_plan_the_next_plan_a_refresh_and_a_replacement(splat_ls, tmp_
     new = splat_ls.read("main.tf")
     assert new.count("try(") > 100
     assert new.count('"${terraform_data.') > 15
-    assert "[count.index]" in new
-    assert splat_ls("fix --unsafe --select legacy-idiom").out == "Nothing to fix.\n"
+    assert "x0[count.index]" in new
+    assert len(re.findall(r"sized\d\[count.index]", new)) == 9  # Three readers of each of the first three sizes.
+    assert splat_ls("fix --unsafe --select legacy-idiom").out.startswith("Nothing to fix.\n")
 
     write(tmp_path, {"terraform.tfvars": f"on = {on}\n"})
     assert plan_errors(tmp_path) == []
@@ -134,7 +175,7 @@ def test_the_first_plan_the_next_plan_a_refresh_and_a_replacement(splat_ls, tmp_
 
     outputs(tmp_path)
     write(tmp_path, {"main.tf": new})
-    assert plan_changes(tmp_path) == []
+    assert plan_changes(tmp_path) == {}
     plan_changes(tmp_path, "-refresh-only", f"-var=on={flipped}")
 
     replacements = []

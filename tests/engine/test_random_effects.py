@@ -102,7 +102,7 @@ ALWAYS_TRIED = [
 LABELS = {
     "waits for less of a module": "only waits for that output",
     "waits for fewer instances": "only waits for that instance",
-    "may be null in the plan": "a plan may know less",
+    "may be null in the plan": "may make other values unknown until apply",
     "is more sensitive": "makes the result sensitive",
 }
 """The words in a title that excuse a change."""

@@ -80,4 +80,8 @@ def counted(rule, text):
 def test_findings_survive(rule, way):
     files = files_of(rule.examples)
     text = respelled(files["main.tf"], way, random.Random(SEED))
+    if rule.code == "legacy-idiom" and way is comments:
+        # An idiom with a comment inside is no finding, because it stays. `fix` lists that idiom with its reason.
+        assert counted(rule, text) <= counted(rule, files["main.tf"])
+        return
     assert counted(rule, text) == counted(rule, files["main.tf"]), text

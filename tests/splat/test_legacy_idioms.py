@@ -16,6 +16,7 @@ resource "aws_vpc" "b" { count = var.on ? 0 : 1 }
 resource "aws_vpc" "never" { count = 0 }
 resource "aws_subnet" "two" { count = 2 }
 resource "other_thing" "a" { count = var.on ? 1 : 0 }
+data "other_thing" "a" { count = var.on ? 1 : 0 }
 data "aws_ami" "a" { count = var.on ? 1 : 0 }
 ephemeral "other_secret" "a" { count = var.on ? 1 : 0 }
 resource "terraform_data" "secret" {
@@ -31,6 +32,7 @@ CHILDREN = {
     "stores/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { input = var.id }\n',
     "counts/main.tf": 'variable "id" {}\nresource "terraform_data" "a" { count = var.id != null ? 1 : 0 }\n',
     "flattens/main.tf": 'variable "id" {}\noutput "ids" { value = flatten([var.id, "a"]) }\n',
+    "coalesces/main.tf": 'variable "id" {}\noutput "id" { value = coalesce(var.id, "") }\n',
     "returns/main.tf": 'variable "id" {}\noutput "id" { value = var.id }\n',
 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
@@ -109,6 +111,11 @@ def test_what_an_idiom_becomes(splat_ls, old, new, star):
         f"{JOIN} != null",
         f"var.on ? {{ id = {JOIN}, port = 80 }} : {{}}",
         f"tomap({{ id = {JOIN}, on = var.on }})",
+        f"tolist([{JOIN}, 80])",
+        f"toset([{JOIN}, 80])",
+        f"coalesce({JOIN}, 80)",
+        f"null != {JOIN}",
+        'join("", data.other_thing.a[*].id)',
         "length(aws_vpc.a) > 0 ? aws_vpc.a[0].id : null",
         # The new code would be invalid.
         'join("", aws_vpc.a[*]["id"])',
@@ -175,16 +182,54 @@ def test_places_that_stay(splat_ls, text):
     assert fixed(splat_ls, text) == text
 
 
+@pytest.mark.parametrize(
+    ("source", "reader", "is_rewritten"),
+    [
+        ("var.n", "var.on ? var.n : 0", True),
+        ("var.on ? var.n : 0", "var.n", True),
+        ("local.size", '!var.on ? 0 : (var.id != "" ? var.n : 0)', True),
+        ("var.on ? 1 : var.n", "var.n", False),
+        ("var.n", "var.on ? var.n : 1", False),
+        ("var.n", "var.on ? var.n + 1 : 0", False),
+        ("local.cycle", "var.n", False),
+    ],
+)
+def test_blocks_with_the_same_size_while_they_are_on(splat_ls, source, reader, is_rewritten):
+    text = f"""variable "n" {{ type = number }}
+locals {{
+  size  = var.on ? var.n : 0
+  cycle = var.on ? local.cycle : 0
+}}
+resource "aws_subnet" "a" {{ count = {source} }}
+"""
+    text += RESOURCE % f"count = {reader}\n  name = element(aws_subnet.a[*].id, count.index)"
+    assert ("aws_subnet.a[count.index].id" in fixed(splat_ls, text)) is is_rewritten
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        OUTPUT % 'coalesce(var.blank, join("", aws_vpc.b[*].id))',
+        'locals { id = join("", aws_vpc.b[*].id) }\n' + OUTPUT % "coalesce(var.blank, local.id)",
+        "locals {\n  a = concat(aws_vpc.b[*].id, [null])[0]\n  b = local.a\n}\n" + OUTPUT % "upper(local.b)",
+        CALL % "coalesces" % 'join("", aws_vpc.b[*].id)',
+    ],
+)
+def test_the_command_removes_no_finding_of_another_rule(splat_ls, text):
+    text += 'variable "blank" { default = "" }\n'
+    assert fixed(splat_ls, text) == text
+    assert "fails-by-default" in splat_ls("check main.tf").out
+
+
+def test_a_long_chain_of_locals_is_followed_to_its_end(splat_ls):
+    chain = "".join(f"  a{number + 1} = local.a{number}\n" for number in range(400))
+    text = f"locals {{\n  a0 = {JOIN}\n{chain}}}\n" + COUNTED % "local.a400"
+    assert fixed(splat_ls, text) == text
+
+
 def test_an_idiom_stays_if_it_fails_in_one_environment(splat_ls):
     text = OUTPUT % "element(aws_vpc.a[*].id, 0)"
     assert fixed(splat_ls, text, {"a.tfvars": "on = true\n", "b.tfvars": "on = false\n"}) == text
-
-
-def test_an_idiom_is_only_listed_if_its_fix_would_lose_a_comment(splat_ls):
-    text = OUTPUT % 'join("", /* Only one. */ aws_vpc.a[*].id)'
-    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text})
-    assert "1 finding left" in splat_ls(FIX).out
-    assert splat_ls.read("main.tf") == text
 
 
 def test_a_test_file_stays(splat_ls):

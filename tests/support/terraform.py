@@ -59,13 +59,20 @@ def plan_errors(folder: Path) -> list[dict]:
     return errors or _errors(_run(folder, "plan", "-input=false", "-lock=false", "-json"))
 
 
-def plan_changes(folder: Path, *options: str) -> list[str]:
-    """Plans an initialized module, and returns the addresses and output names that would change. It must plan."""
+def plan_changes(folder: Path, *options: str) -> dict[str, tuple]:
+    """Plans an initialized module, and returns what would change, by address or output name. It must plan.
+
+    Each change is `(actions, known parts of the new value, unknown parts of the new value)`.
+    """
     done = _run(folder, "plan", "-input=false", "-lock=false", "-out=plan", "-no-color", *options)
     assert not done.returncode, done.stderr[:3000]
     plan = json.loads(_run(folder, "show", "-json", "plan").stdout)
     changes = {change["address"]: change["change"] for change in plan.get("resource_changes", [])}
-    return [name for name, change in (changes | plan["output_changes"]).items() if change["actions"] != ["no-op"]]
+    return {
+        name: (change["actions"], change.get("after"), change.get("after_unknown"))
+        for name, change in (changes | plan["output_changes"]).items()
+        if change["actions"] != ["no-op"]
+    }
 
 
 def version_of(engine: str) -> str:

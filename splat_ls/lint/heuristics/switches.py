@@ -99,6 +99,14 @@ def switch_condition(module: Module, block: Declaration) -> _Fact | None:
     return None
 
 
+def size_while_on(module: Module, count: Expression | None, steps: int = _MAX_STEPS) -> Expression | None:
+    """Returns the `n` of a `count` such as `var.on ? n : 0`, and any other `count` as it is. Follows locals."""
+    match count := definition(module, count):
+        case Conditional(yes=size, no=Number(text="0")) | Conditional(yes=Number(text="0"), no=size) if steps:
+            return size_while_on(module, size, steps - 1)
+    return count
+
+
 def are_opposite(module: Module, first: Declaration, second: Declaration) -> bool:
     """Returns whether switching `first` off switches `second` on, as with `var.on ? 1 : 0` and `var.on ? 0 : 1`."""
     match switch_condition(module, first), switch_condition(module, second):

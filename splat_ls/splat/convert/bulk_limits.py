@@ -6,20 +6,25 @@ These limits take the place of fix validation, which only notices the failures t
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from splat_ls.base.queries import ANY_EDIT
-from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, For, Keyword, Node
+from splat_ls.base.record import Record, replace
+from splat_ls.hcl.syntax.items import attribute_key
+from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, For, Keyword, Node, step_name
+from splat_ls.hcl.value.failure import Stops
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
+from splat_ls.lint.failures.failure_site import failure_sites
 from splat_ls.lint.heuristics.switches import is_switch
-from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar
+from splat_ls.splat.convert.old_idiom import IN_TRY, MAY_BE_COLLECTION, MAY_NOT_BE_STRING, OldIdiom, seems_scalar
 from splat_ls.terraform.index.declaration import called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
-from splat_ls.terraform.module.required_version import lacks_try_function
+from splat_ls.terraform.module.providers import schema_of
+from splat_ls.terraform.module.required_version import sign_of_old_module
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import final_uses, readers_in_child, repetition_readers
+from splat_ls.terraform.semantic.readers import readers, repetition_readers
 from splat_ls.terraform.semantic.references import whole_block
 from splat_ls.terraform.semantic.splats import Splat
 
@@ -27,40 +32,122 @@ _PLACES: Final = frozenset({"resource", "data", "module", "locals", "output", "c
 """The top-level blocks in which the plans have been compared. Providers and test files aren't among them."""
 
 
-def why_menu_only(idiom: OldIdiom, *, writes_try: bool) -> str | None:
-    """Returns why the new code for `idiom` needs the author's decision. None if every plan stays the same."""
+class Limit(Record):
+    """A reason why only the author may rewrite an idiom."""
+
+    reason: str
+    """A clause that can follow "The idiom stays, because"."""
+    warning: str = ""
+    """A few words for the title of the conversion. Empty if other warnings cover the risk, such as that of `try`."""
+
+
+def bulk_limits(idiom: OldIdiom, *, writes_try: bool) -> list[Limit]:
+    """Returns why the new code for `idiom` needs the author's decision. The list is empty if no plan changes."""
     context = idiom.context
-    if context.placed.blocks[0].type not in _PLACES:
-        return "No plan has been compared in this kind of block"
-    if context.enclosing_try:
-        return "The new code may change which failures `try` or `can` catches"
-    if idiom.index == "count.index" and not is_resource_argument(context):
-        return "The instance may not exist yet"
+    limits = list(_limits_of_place(idiom))
     for splat in idiom.splats:
-        if reason := _why_no_index(splat, idiom.index):
-            return reason
-    if writes_try and (reason := _why_no_try(idiom)):
-        return reason
-    # Cache the answer, because a map can have hundreds of idioms and as many readers.
-    if context.attribute.cached(_has_demanding_reader, _has_demanding_reader):
-        return "A reader may depend on what a plan knows of the value"
-    return None
+        limits += _limits_of_index(splat, idiom.index)
+        if idiom.is_join and not is_scalar(splat):
+            limits.append(Limit(MAY_NOT_BE_STRING, warning="if it's a string"))
+    if writes_try:
+        limits += _limits_of_try(idiom)
+    # Skip the remaining tests once the idiom stays, because they're slow, and add no warning.
+    if limits:
+        return limits
+    for environment in context.module.environments.values():
+        attribute = context.attribute.in_environment(environment)
+        if reason := _why_not_in_environment(replace(context, attribute=attribute), writes_try=writes_try):
+            return [Limit(reason)]
+    return []
 
 
-def _has_demanding_reader(attribute: AttributeContext) -> bool:
-    """Returns whether a value decides a block's instances, or reaches code for which `_needs_type` holds.
+def is_scalar(splat: Splat) -> bool:
+    """Returns whether the elements of a splat are surely strings, numbers or bools."""
+    if splat.context.value().each.type.kinds:
+        return seems_scalar(splat)
+    # Only trust the name of a managed resource's own attribute, because other values can hold any data.
+    # For example, the `id` of `terraform_data.account[*].output.id` can be the number 5.
+    block = whole_block(splat.context, splat.site.source)
+    is_own_attribute = block is not None and block.block.type == "resource" and len(splat.site.each_steps) == 1
+    return is_own_attribute and seems_scalar(splat)
 
-    For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
-    """
+
+def _limits_of_place(idiom: OldIdiom) -> Iterator[Limit]:
+    context = idiom.context
+    if sign_of_old_module(context.module):
+        yield Limit("the module may be for Terraform 0.11", warning="needs Terraform 0.12")
+    if context.placed.attribute.value is None or context.placed.is_fragment:
+        yield Limit("the code around it has a syntax error")
+    if (block_type := context.placed.blocks[0].type) not in _PLACES:
+        yield Limit(f"`{block_type}` blocks are never rewritten in bulk")
+    # Skip an overridden block, because the new code may rely on a `count` that the override replaces.
+    if (owner := context.attribute.owner) and owner.is_overridden:
+        yield Limit(f"an override file changes `{owner.address}`")
+    # Skip unreachable code, because it has no failures to look at, and the engines check more of the new code.
+    # For example, `false ? join("", x[*].gone) : ""` is valid, but `false ? x[0].gone : ""` isn't.
+    if context.guard.reach is Tristate.NO:
+        yield Limit("it's unreachable or part of a cycle, so splat-ls can't check it")
+    if context.enclosing_try:
+        yield Limit(IN_TRY)
+    if idiom.index == "count.index" and not is_resource_argument(context):
+        yield Limit("an index here could fail `plan -refresh-only`", warning="can fail `plan -refresh-only`")
+
+
+def _why_not_in_environment(idiom: NodeContext, *, writes_try: bool) -> str | None:
+    """Returns a reason that may depend on the tfvars of an environment."""
+    if any(idiom.contains(site.context) for site in failure_sites(idiom.attribute.in_plan)):
+        return "it fails with the defaults or a tfvars file"
+    if _is_in_failing_code(idiom):
+        return "the code around it can fail, and a rewrite could hide that"
+    if writes_try and _is_in_typed_use(idiom):
+        return "the code around it needs its type, which `try` would hide from the plan"
+    return _why_readers_object(idiom.attribute)
+
+
+def _why_readers_object(attribute: AttributeContext) -> str:
+    """Returns why code that reads an attribute could notice a rewrite, or "" if no code could."""
+    # Cache the answer, because hundreds of idioms can share hundreds of readers.
+    key = _why_readers_object, attribute_key(attribute.placed)
+    reason = attribute.module.cached(key, lambda: _ask_readers(AttributeContext(attribute.module, attribute.placed)))
+    return "the code that reads it may have a cycle" if reason is None else reason
+
+
+def _ask_readers(attribute: AttributeContext) -> str:
+    """Follows the value of an attribute through locals and called modules."""
+    address = owner_address(attribute.placed)
     # Depend on the attribute's own block, so that an edit of that block frees the cached answer.
-    attribute.module.record(owner_address(attribute.placed) or ANY_EDIT)
-    return any(repetition_readers(attribute)) or _reaches_typed_use(attribute.root)
+    attribute.module.record(address or ANY_EDIT)
+    found: Iterable[NodeContext] = ()
+    if address and attribute.placed.blocks[0].type == "locals":
+        found = readers(attribute.module, address)
+    elif any(repetition_readers(attribute)):
+        # For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
+        return "a `count` or `for_each` may depend on it"
+    elif child := attribute.in_plan.called or attribute.child:
+        found = readers(child, attribute.child_variable)
+    for reader in found:
+        if _is_in_failing_code(reader):
+            return "code that reads it can fail, and a rewrite could hide that"
+        if _is_in_typed_use(reader):
+            return "code that reads it may need its type in the plan"
+        if reason := _why_readers_object(reader.attribute):
+            return reason
+    return ""
 
 
-def _reaches_typed_use(context: NodeContext) -> bool:
-    """Follows a value through all expressions, locals and called modules, until `_needs_type` holds."""
-    uses = final_uses(context, passes_on=lambda use: not _needs_type(use))
-    return any(_needs_type(use) or any(map(_reaches_typed_use, readers_in_child(use.attribute))) for use in uses)
+def _is_in_failing_code(context: NodeContext) -> bool:
+    """Returns whether a node is part of an operand that can make a plan fail.
+
+    Such code needs its repair first, because a rewrite can remove the finding and keep the failure.
+    For example, `coalesce(var.id, join("", x[*].id))` is reported while `x` is off, but not with `try` for `join`.
+    """
+    sites = [*failure_sites(context.attribute), *failure_sites(context.attribute.in_plan)]
+    return any(site.failure.stops > Stops.NEVER and site.context.contains(context) for site in sites)
+
+
+def _is_in_typed_use(context: NodeContext) -> bool:
+    """Returns whether `_needs_type` holds for a node, or for any node around it."""
+    return _needs_type(context) or (bool(context.parents) and _is_in_typed_use(context.parent))
 
 
 def _needs_type(use: NodeContext) -> bool:
@@ -109,40 +196,41 @@ def is_resource_argument(context: NodeContext) -> bool:
     return block_types[0] == "resource" and "lifecycle" not in block_types and not repetition_of(context.placed)
 
 
-def _why_no_index(splat: Splat, index: str) -> str | None:
+def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     context = splat.context
     block = whole_block(context, splat.site.source)
-    # A module doesn't count, because `module.net[0].id` only waits for that output.
+    if block and block.block.type == "module" and index == "0":
+        yield Limit(f"an index would only wait for one output of `{block.address}`, not for the whole module")
     if block is None or block.block.type not in ("resource", "data"):
-        return "The source isn't a resource or a data source"
+        yield Limit("the splat's source isn't a `resource` or `data` block")
+        return
     if block is context.attribute.owner:
-        return "The block refers to itself"
+        yield Limit(f"`{block.address}` refers to itself")
+    if splat.source_value.length == 0:
+        yield Limit(f"`{block.address}` never has an instance")
+    if index == "0" and not is_switch(context.module, block):
+        yield Limit(f"`{block.address}` may have several instances, and an index would only wait for the first")
     # Require a name after the star, because the engines refuse `x[0]["id"]`, but not `element(x[*], 0)["id"]`.
     if not splat.site.each_steps:
-        return "The idiom gives a whole instance"
-    if splat.source_value.length == 0:
-        return "The block never has an instance"
-    if index == "0" and not is_switch(context.module, block):
-        return "The new code only waits for one of the instances"
-    return None
+        yield Limit("it gives a whole instance instead of an attribute")
+        return
+    # Require a name that the provider's table has, because the engines only check the name after an index.
+    # For example, `aws_iam_role_policy.x[*].arn` passes `validate`, but `aws_iam_role_policy.x[0].arn` doesn't.
+    schema = schema_of(context.module, block.block)
+    name = step_name(splat.site.each_steps[0])
+    if schema.has_schema and name not in (schema.known_attributes or ()):
+        yield Limit(f"the block may have no `{name}`, so an index could be invalid", warning="can fail `validate`")
 
 
-def _why_no_try(idiom: OldIdiom) -> str | None:
-    context = idiom.context
-    if lacks_try_function(context.module):
-        return "The module's Terraform has no `try`"
-    if any(_needs_type(context.attribute.context_of(node)) for node in (*context.parents, context.node)):
-        return "The code around the idiom depends on its type"
-    for splat in idiom.splats:
-        # Only allow one name, because `try(x[0].tags.Name, "")` would hide a missing tag.
-        if len(splat.site.each_steps) > 1:
-            return "`try` would hide a missing attribute"
-        if not is_scalar(splat):
-            return "The value may be a collection, which `try` can make unknown"
+def _limits_of_try(idiom: OldIdiom) -> Iterator[Limit]:
+    # Only allow one name, because `try(x[0].tags.Name, "")` would hide a missing tag.
+    if any(len(splat.site.each_steps) > 1 for splat in idiom.splats):
+        yield Limit("`try` would hide it if a nested attribute is missing", warning="hides a missing attribute")
+    if not all(map(is_scalar, idiom.splats)):
+        yield Limit(MAY_BE_COLLECTION)
     # `coalescelist` makes its result sensitive if any argument is, but `try` doesn't.
     # For example, `coalescelist(x[*].id, [var.token])[0]` is sensitive even if `x` is on.
     first, *later = idiom.splats
     is_later_sensitive = any(splat.context.value().sensitive_within is Tristate.YES for splat in later)
     if first.context.consuming_function == "coalescelist" and (idiom.is_fallback_computed or is_later_sensitive):
-        return "The result may stop being sensitive"
-    return None
+        yield Limit("a rewrite could make a sensitive result visible", warning="may stop being sensitive")

@@ -1,50 +1,126 @@
 """Rewrites old idioms around splats in modern syntax, such as `element(x.*.id, 0)` as `x[0].id`.
 
-`modern_idiom` alone decides what an idiom becomes, and whether that's sure enough for an edit in bulk.
-The menu, the rule `legacy-idiom` and "Convert all old idioms" only show its answer.
+`modern_idiom` alone decides what an idiom becomes, or why it stays.
+The rule `legacy-idiom`, the list after `fix`, the hover and the menu only show its answer.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
+from splat_ls.base.record import Record
 from splat_ls.hcl.evaluate.evaluate import apply_steps
-from splat_ls.hcl.syntax.nodes import Binary, Call, Conditional, Keyword, Number, Object, ObjectItem, Traversal, unwrap
-from splat_ls.hcl.syntax.unparse import equivalent_steps
+from splat_ls.hcl.syntax.nodes import (
+    Binary,
+    Call,
+    Conditional,
+    Keyword,
+    Node,
+    Number,
+    Object,
+    ObjectItem,
+    Traversal,
+    unwrap,
+)
+from splat_ls.hcl.syntax.unparse import equivalent_steps, keeps_comments
+from splat_ls.hcl.value.failure import FailureKind
+from splat_ls.lint.failures.failure_site import failure_sites
+from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
-from splat_ls.splat.convert.bulk_limits import is_resource_argument, why_menu_only
-from splat_ls.splat.convert.conversion import Conversion
-from splat_ls.splat.convert.old_idiom import OldIdiom, is_scalar, old_idiom
-from splat_ls.terraform.module.required_version import lacks_one_function
+from splat_ls.splat.convert.bulk_limits import Limit, bulk_limits, is_resource_argument, is_scalar
+from splat_ls.splat.convert.conversion import Conversion, rewrite
+from splat_ls.splat.convert.old_idiom import OldIdiom, old_idiom, why_no_rewrite
+from splat_ls.terraform.module.required_version import lacks_one_function, lacks_try_function
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.module.variables import is_nullable
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
+from splat_ls.terraform.semantic.undeclared import undeclared_references
+
+TRY_WARNING: Final = "may make other values unknown until apply"
+"""`try` forgets all that a plan knows of an unknown value.
+
+For example, a plan knows that `join("", x[*].id) != null`, but not that `try(x[0].id, "") != null`.
+"""
 
 
-def modern_idiom(context: NodeContext) -> Iterator[Conversion]:
-    """Yields the modern forms of an old idiom, best first. Only the first form is ever applied in bulk.
+class Verdict(Record):
+    """What an old idiom becomes, or why it stays."""
 
-    Yields nothing for other nodes, or if the first form could change the value.
-    """
-    if isinstance(context.node, Conditional):
-        yield from _length_check_as_one(context, context.node)
-        return
+    idiom: OldIdiom
+    form: Conversion | None = None
+    """The modern form. None if no new code surely has the same value. With a `reason`, only the menu offers it."""
+    reason: str | None = None
+    """A clause that says why the idiom stays, such as "the index may wrap around"."""
+
+    @property
+    def bulk_fix(self) -> Fix | None:
+        """The fix that `fix --unsafe` applies. None if the idiom stays."""
+        fix = rewrite(self.idiom.context, self.form) if self.form and not self.reason else None
+        return fix if isinstance(fix, Fix) else None
+
+    @property
+    def writes_try(self) -> bool:
+        return self.form is not None and _needs_try(self.idiom)
+
+    @property
+    def menu(self) -> Iterator[Conversion]:
+        """The conversions that the author can choose from, best first."""
+        if self.form:
+            yield self.form
+        if self.writes_try:
+            yield from _empty_string_as_one(self.idiom)
+
+
+def modern_idiom(context: NodeContext) -> Verdict | None:
+    """Returns the verdict on the old idiom at a node. None for other nodes."""
     idiom = old_idiom(context)
-    if idiom is None:
-        return
+    if idiom is None or context.attribute.takes_addresses:
+        return None
+    if _has_mistake(context):
+        return Verdict(idiom, reason="it has a mistake that needs a repair first")
+    if reason := why_no_rewrite(idiom):
+        return Verdict(idiom, reason=reason)
+    writes_try = _needs_try(idiom)
+    if writes_try and lacks_try_function(context.module):
+        return Verdict(idiom, reason="`required_version` only allows versions without `try`")
+
     reads = [f"{splat.source_code}[{idiom.index}]{splat.each_code}" for splat in idiom.splats]
-    if not _needs_try(idiom):
-        yield Conversion(reads[0], why_menu_only=why_menu_only(idiom, writes_try=False))
-        return
-    arguments = ", ".join([*reads, idiom.fallback] if idiom.fallback else reads)
-    # Label the `try`, because `try` forgets all that a plan knows of an unknown value.
-    # For example, a plan knows that `join("", x[*].id) != null`, but not that `try(x[0].id, "") != null`.
-    yield Conversion(
-        f"try({arguments})", remark="a plan may know less", why_menu_only=why_menu_only(idiom, writes_try=True)
-    )
-    yield from _empty_string_as_one(idiom)
+    code = f"try({', '.join(filter(None, (*reads, idiom.fallback_code)))})" if writes_try else reads[0]
+    limits = bulk_limits(idiom, writes_try=writes_try) or list(_limits_of_edit(context, code))
+    warnings = [limit.warning for limit in limits if limit.warning]
+    if writes_try:
+        warnings.append(TRY_WARNING)
+    form = Conversion(code, remark="; ".join(dict.fromkeys(warnings)), needs_warning=bool(limits))
+    return Verdict(idiom, form, reason=limits[0].reason if limits else None)
+
+
+def modern_idioms(attribute: AttributeContext) -> Iterator[Verdict]:
+    """Yields the verdict on each old idiom in an attribute."""
+    # The search for `*` is a fast path, because few attributes have a splat.
+    if "*" in attribute.placed.attribute.text:
+        yield from filter(None, (modern_idiom(context) for _, context in attribute.nodes(Node)))
+
+
+def _has_mistake(context: NodeContext) -> bool:
+    """Returns whether a part of a node is wrong for any input. A rewrite would only respell that mistake."""
+    for site in failure_sites(context.attribute):
+        # An attribute that the provider's table lacks is no mistake, because the provider may be newer than the table.
+        if context.contains(site.context) and (site.failure.kind is not FailureKind.UNLISTED or site.is_typo):
+            return True
+    undeclared = undeclared_references(context.placed, context.module)
+    return any(context.span().contains(name.span(1)) for name in undeclared)
+
+
+def _limits_of_edit(idiom: NodeContext, code: str) -> Iterator[Limit]:
+    if not keeps_comments(idiom.text, code):
+        yield Limit("a rewrite would lose the comment inside it")
+    # Skip an idiom in the fallback of another idiom, because the outer rewrite moves that fallback into `try`.
+    outer_verdicts = (modern_idiom(idiom.attribute.context_of(parent)) for parent in idiom.parents)
+    if any(verdict and not verdict.reason for verdict in outer_verdicts):
+        yield Limit("it's the fallback of another idiom")
 
 
 def _needs_try(idiom: OldIdiom) -> bool:
@@ -53,7 +129,7 @@ def _needs_try(idiom: OldIdiom) -> bool:
     # Keep a choice that reads something, even if it's never taken, because the resource also waits for that choice.
     if later or idiom.is_fallback_computed:
         return True
-    if idiom.fallback is None:
+    if idiom.fallback_code is None:
         return False
     # Only the resource's own `count` can show that the instance exists, because a condition doesn't protect an index.
     # For example, Terraform 1.9 evaluates both sides of `var.on && x[0].id != ""`.
@@ -66,14 +142,13 @@ def _empty_string_as_one(idiom: OldIdiom) -> Iterator[Conversion]:
     """Yields `one(x[*].a)` for an idiom that gives `""` while `x` is off."""
     context = idiom.context
     splat, *later = idiom.splats
-    if later or idiom.fallback != '""' or not names_switch(context, splat.site.source):
+    if later or idiom.fallback_code != '""' or not names_switch(context, splat.site.source):
         return
     if not lacks_one_function(context.module) and _accepts_null(context):
         yield Conversion(
             f"one({splat.source_code}[*]{splat.each_code})",
             remark='gives null instead of ""',
             may_add_sensitivity=not is_scalar(splat),
-            why_menu_only="It changes the value",
         )
 
 
@@ -108,8 +183,14 @@ def _passes_null_on(use: NodeContext) -> bool:
     return isinstance(use.consumer, Object) or use.consuming_function == "merge"
 
 
-def _length_check_as_one(context: NodeContext, conditional: Conditional) -> Iterator[Conversion]:
-    """Yields `one(x[*].a)` for `length(x) > 0 ? x[0].a : null`, if `x` has one instance at most."""
+def length_check_as_one(context: NodeContext) -> Iterator[Conversion]:
+    """Yields `one(x[*].a)` for `length(x) > 0 ? x[0].a : null`, if `x` has one instance at most.
+
+    That code is no old idiom, because a test of the length isn't outdated.
+    """
+    conditional = context.node
+    if not isinstance(conditional, Conditional):
+        return
     match unwrap(conditional.condition), conditional.no:
         case (
             Binary(operator=">", left=Call(name="length", arguments=(counted,)), right=Number(text="0")),
@@ -118,7 +199,7 @@ def _length_check_as_one(context: NodeContext, conditional: Conditional) -> Iter
             address = context.placed.text_of(counted).removesuffix("[*]")
         case _:
             return
-    if lacks_one_function(context.module):
+    if lacks_one_function(context.module) or _has_mistake(context):
         return
     block = context.module.declaration(address)
     reference = unwrap(conditional.yes)
@@ -130,8 +211,4 @@ def _length_check_as_one(context: NodeContext, conditional: Conditional) -> Iter
             element = apply_steps(instance_value(context.module, block), reference.steps[position + 1 :], context.scope)
             # Warn unless the element has no parts, because one sensitive part makes all of `one`'s result sensitive.
             # For example, the `host` of `one(module.db[*].login)` is sensitive if the `password` is.
-            yield Conversion(
-                f"one({address}[*]{steps})",
-                may_add_sensitivity=not element.is_primitive,
-                why_menu_only="A test of the length isn't outdated",
-            )
+            yield Conversion(f"one({address}[*]{steps})", may_add_sensitivity=not element.is_primitive)

@@ -1,15 +1,18 @@
-"""Recognizes the old idioms that build a whole list just to read one element, such as `element(x[*].id, 0)`."""
+"""Recognizes the old idioms that build a whole list just to read one element, such as `element(x[*].id, 0)`.
+
+Users read the reasons in this file. Each reason is a clause that can follow "The idiom stays, because".
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.nodes import (
     AttributeStep,
     Call,
     Expression,
-    Number,
     Traversal,
     Tuple,
     Variable,
@@ -20,48 +23,80 @@ from splat_ls.hcl.syntax.nodes import (
 )
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
-from splat_ls.lint.heuristics.instance_keys import has_same_count
-from splat_ls.lint.heuristics.switches import names_switch
+from splat_ls.lint.heuristics.instance_keys import has_same_count, own_repetition
+from splat_ls.lint.heuristics.switches import names_switch, size_while_on
+from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.references import number_of, whole_block
+from splat_ls.terraform.semantic.references import canonical, number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
 from splat_ls.terraform.semantic.splats import Splat, splats
 
+IN_TRY: Final = "a rewrite could change what the `try` or `can` around it catches"
+MAY_NOT_BE_STRING: Final = "the value may not be a string, and `join` turns it into one"
+MAY_BE_COLLECTION: Final = "the value may be a list or a map, and `try` could make all of it unknown"
+
 
 class OldIdiom(Record):
-    """Code that gives the element at `index` of the first splat that has elements, or else `fallback`."""
+    """Code that gives the element at `index` of the first splat that has elements, or else the fallback."""
 
     context: NodeContext
+    outline: str
+    """The idiom without its splats, such as `element(concat(…), 0)`."""
     splats: Sequence[Splat]
     index: str = "0"
-    fallback: str | None = None
-    """The code of the fallback, such as `""`."""
-    is_fallback_computed: bool = False
-    """Whether the fallback has a reference or a call, as `var.id` and `sensitive("a")` do."""
+    combiner: Call | None = None
+    """The `concat` or `coalescelist` around the splats."""
+    fallback: Expression | None = None
+    """The `b` of `concat(x[*].a, [b])`."""
+    is_join: bool = False
+
+    @property
+    def fallback_code(self) -> str | None:
+        if self.fallback:
+            return self.context.placed.text_of(self.fallback)
+        return '""' if self.is_join else None
+
+    @property
+    def is_fallback_computed(self) -> bool:
+        """Whether the fallback has a reference or a call, as `var.id` and `sensitive("a")` do."""
+        return self.fallback is not None and any(isinstance(node, Variable | Call) for node in walk(self.fallback))
 
 
 def old_idiom(context: NodeContext) -> OldIdiom | None:
-    """Returns the idiom at a node. None for other nodes, or if an index could give another value."""
+    """Returns the idiom at a node, whether or not it can be rewritten. None for other nodes."""
     match context.node:
         case Call(name="element", arguments=(list_, position), expand=False):
-            match unwrap(position):
-                case Number(text="0"):
-                    return _first(context, list_)
-                case Traversal(source=Variable(name="count")):
-                    return _with_own_index(context, list_)
-        case Call(name="join", arguments=(glue, list_), expand=False) if literal_text(unwrap(glue)) is not None:
-            return _only_or_empty(context, list_)
-        case Traversal(source=list_, steps=(index,)) if number_of(index) == 0 and isinstance(unwrap(list_), Call):
-            return _first(context, list_)
+            return _one_element(context, list_, index=context.one_line_of(unwrap(position)))
+        case Traversal(source=list_, steps=(step,)) if number_of(step) == 0 and isinstance(unwrap(list_), Call):
+            return _one_element(context, list_, index="0")
+        case Call(name="join", arguments=(glue, list_), expand=False) if found := _splats_of(context, [list_]):
+            separator = literal_text(unwrap(glue))
+            # A separator makes the call ordinary code, unless the list never has a second element.
+            # For example, `join(",", x[*].id)` is only an idiom if `x` has `count = var.on ? 1 : 0`.
+            if separator == "" or (separator and names_switch(context, found[0].site.source)):
+                return OldIdiom(context, f"join({context.one_line_of(glue)}, …)", found, is_join=True)
     return None
 
 
-def is_scalar(splat: Splat) -> bool:
-    """Returns whether the elements of a splat are surely strings, numbers or bools."""
-    return splat.context.value().each.is_primitive or _is_string(splat)
+def why_no_rewrite(idiom: OldIdiom) -> str | None:
+    """Returns why an index could give another value than `idiom`. None if the value stays the same."""
+    if idiom.index not in ("0", "count.index"):
+        return "the index is neither 0 nor `count.index`"
+    if idiom.index == "count.index" and (idiom.combiner or not _has_same_size(idiom.splats[0])):
+        return "the index may wrap around"
+    if reason := next(filter(None, map(_why_not_indexable, idiom.splats)), None):
+        return reason
+    if idiom.is_join:
+        return _why_not_only_string(idiom.splats[0])
+    return _why_not_first(idiom, idiom.combiner) if idiom.combiner else None
 
 
-def _is_string(splat: Splat) -> bool:
+def seems_scalar(splat: Splat) -> bool:
+    """Returns whether the type or the name of a splat's elements suggests strings, numbers or bools."""
+    return splat.context.value().each.is_primitive or _seems_string(splat)
+
+
+def _seems_string(splat: Splat) -> bool:
     element = splat.context.value().each
     if element.type.kinds or not splat.site.each_steps:
         return element.type.kind is Kind.STRING
@@ -71,32 +106,22 @@ def _is_string(splat: Splat) -> bool:
     return name in ("id", "name", "arn") or name.endswith("_arn")
 
 
-def _first(context: NodeContext, list_: Expression) -> OldIdiom | None:
-    """Recognizes the first element of `x[*].a`, or that of `concat(x[*].a, y[*].a, [b])`."""
-    if splat := _indexable_splat(context, list_):
-        return OldIdiom(context, [splat])
-    call = unwrap(list_)
-    if not isinstance(call, Call) or call.name not in ("concat", "coalescelist") or call.expand:
-        return None
-    if len(call.arguments) < 2 or _may_convert_elements(context, call):
-        return None
-    fallback = _only_item(call.arguments[-1])
-    lists = call.arguments[:-1] if fallback else call.arguments
-    found = [splat for argument in lists if (splat := _indexable_splat(context, argument))]
-    if len(found) < len(lists):
-        return None
-    # Refuse a collection, because `try` makes a whole collection unknown if one member is only known after apply.
-    # For example, a plan knows the keys of `x[0].tags`, but not those of `try(x[0].tags, {})` if one tag holds an ID.
-    if fallback is None:
-        return OldIdiom(context, found) if all(map(is_scalar, found)) else None
-    default = context.value(fallback)
-    for splat in found:
-        # An element of unknown type is assumed to be like its fallback: a string for `""`, but anything for null.
-        is_like_fallback = default.is_primitive and not splat.context.value().each.type.kinds
-        if default.is_collection or not (is_scalar(splat) or is_like_fallback):
-            return None
-    is_computed = any(isinstance(node, Variable | Call) for node in walk(fallback))
-    return OldIdiom(context, found, fallback=context.placed.text_of(fallback), is_fallback_computed=is_computed)
+def _one_element(context: NodeContext, list_: Expression, index: str) -> OldIdiom | None:
+    """Recognizes an element of `x[*].a`, or an element of `concat(x[*].a, y[*].a, [b])`."""
+    if found := _splats_of(context, [list_]):
+        return OldIdiom(context, f"element(…, {index})", found, index=index)
+    match call := unwrap(list_):
+        case Call(name="concat" | "coalescelist", arguments=(first, *_, last), expand=False):
+            found = _splats_of(context, call.arguments) if _splats_of(context, [first]) else []
+            outline = f"element({call.name}(…), {index})" if isinstance(context.node, Call) else f"{call.name}(…)[0]"
+            if found:
+                return OldIdiom(context, outline, found, index=index, combiner=call, fallback=_only_item(last))
+    return None
+
+
+def _splats_of(context: NodeContext, lists: Sequence[Expression]) -> list[Splat]:
+    """Returns the outermost splat of each list that's written as a splat."""
+    return [splat for list_ in lists for splat in splats(context.attribute.context_of(unwrap(list_)))[:1]]
 
 
 def _only_item(node: Expression) -> Expression | None:
@@ -111,6 +136,74 @@ def _only_item(node: Expression) -> Expression | None:
     return None
 
 
+def _has_same_size(splat: Splat) -> bool:
+    """Returns whether the block around a splat has as many instances as the splat's source, while both are on.
+
+    The index of `element(x[*].a, count.index)` then never wraps around.
+    While only the enclosing block is on, both `element` and an index fail.
+    For example, `count = var.on ? var.n : 0` has the same size as `count = var.n`.
+    """
+    context = splat.context
+    block = whole_block(context, splat.site.source)
+    if block is None or context.binds("count"):
+        return False
+    module = context.module
+    ours = size_while_on(module, own_repetition(context, Repetition.COUNT))
+    theirs = size_while_on(module, block.expression("count"))
+    return has_same_count(context, block) or (ours is not None and canonical(module, ours) == canonical(module, theirs))
+
+
+def _why_not_indexable(splat: Splat) -> str | None:
+    """Returns why `x[i].a` may differ from `(x[*].a)[i]`."""
+    # Only attributes may follow the star, because an index can fail for some of the elements.
+    # For example, `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` only reads the first element.
+    if splat.site.rest or not all(isinstance(step, AttributeStep) for step in splat.site.each_steps):
+        return "the splat goes on with an index, a key in brackets or a second star"
+    # Require a list, because a set or a single value has no index.
+    if splat.source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
+        block = whole_block(splat.context, splat.site.source)
+        if block and "count" not in block.arguments:
+            return f"`{block.address}` has no `count`"
+        return "the splat's source isn't known to be a list"
+    # In `try` or `can`, the splat must work for every element, because the new code only reads one element.
+    # For example, `try(element(x[*].tags.env, 0), "")` falls back if any element lacks the tag.
+    if splat.context.enclosing_try and not never_fails(splat.source_value, splat.site.each_steps):
+        return IN_TRY
+    return None
+
+
+def _why_not_only_string(splat: Splat) -> str | None:
+    """Returns why `join("", x[*].a)` may differ from `try(x[0].a, "")`."""
+    context = splat.context
+    if not names_switch(context, splat.site.source):
+        return "`join` may get more than one element"
+    if not _seems_string(splat):
+        return MAY_NOT_BE_STRING
+    # In `try` or `can`, the element must not be null, because `join` fails on null and the new code doesn't.
+    # For example, `try(join("", x[*].name), "none")` gives "none" for a null name.
+    if context.enclosing_try and context.value().each.null is not Nullness.NEVER:
+        return IN_TRY
+    return None
+
+
+def _why_not_first(idiom: OldIdiom, combiner: Call) -> str | None:
+    """Returns why `concat(x[*].a, y[*].a, [b])[0]` may differ from `try(x[0].a, y[0].a, b)`."""
+    context = idiom.context
+    if len(idiom.splats) + bool(idiom.fallback) < len(combiner.arguments):
+        return f"`{combiner.name}` also gets a list that isn't a splat"
+    if _may_convert_elements(context, combiner):
+        return "`concat` may convert the elements to another type"
+    # Refuse a collection, because `try` makes a whole collection unknown if one member is only known after apply.
+    # For example, a plan knows the keys of `x[0].tags`, but not those of `try(x[0].tags, {})` if one tag holds an ID.
+    default = idiom.fallback and context.value(idiom.fallback)
+    for splat in idiom.splats:
+        # An element of unknown type is assumed to be like its fallback: a string for `""`, but anything for null.
+        is_like_fallback = default and default.is_primitive and not splat.context.value().each.type.kinds
+        if (default and default.is_collection) or not (seems_scalar(splat) or is_like_fallback):
+            return MAY_BE_COLLECTION
+    return None
+
+
 def _may_convert_elements(context: NodeContext, call: Call) -> bool:
     """Returns whether `concat` may give all elements a common type, which `try` doesn't do.
 
@@ -121,49 +214,3 @@ def _may_convert_elements(context: NodeContext, call: Call) -> bool:
     if call.name != "concat" or any(list_.type.kind is Kind.TUPLE for list_ in lists):
         return False
     return any(list_.each.type.kind is not Kind.STRING for list_ in lists)
-
-
-def _with_own_index(context: NodeContext, list_: Expression) -> OldIdiom | None:
-    """Recognizes `element(x[*].a, count.index)`.
-
-    The enclosing block must have the same `count` as `x`, so that the index of `element` never wraps around.
-    """
-    splat = _indexable_splat(context, list_)
-    if splat is None or context.binds("count"):
-        return None
-    block = whole_block(context, splat.site.source)
-    if block is None or not has_same_count(context, block):
-        return None
-    return OldIdiom(context, [splat], index="count.index")
-
-
-def _only_or_empty(context: NodeContext, list_: Expression) -> OldIdiom | None:
-    """Recognizes `join("", x[*].a)`, if `x` has one instance at most."""
-    splat = _indexable_splat(context, list_)
-    # The elements must be strings, because `join("", x[*].port)` also converts a number to a string.
-    if splat is None or not names_switch(context, splat.site.source) or not _is_string(splat):
-        return None
-    # In `try` or `can`, the element must not be null, because `join` fails on null and the new code doesn't.
-    # For example, `try(join("", x[*].name), "none")` gives "none" for a null name.
-    if context.enclosing_try and context.value(list_).each.null is not Nullness.NEVER:
-        return None
-    return OldIdiom(context, [splat], fallback='""')
-
-
-def _indexable_splat(context: NodeContext, node: Expression) -> Splat | None:
-    """Returns the splat if `node` is like `x[*].a`, and `x[i].a` is definitely the same as `(x[*].a)[i]`."""
-    found = splats(context.attribute.context_of(node).unwrapped)
-    if len(found) != 1:
-        return None
-    splat = found[0]
-    # Only attributes may follow the star, because an index can fail for some of the elements.
-    # For example, `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` only reads the first element.
-    if splat.site.rest or not all(isinstance(step, AttributeStep) for step in splat.site.each_steps):
-        return None
-    if splat.source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
-        return None  # A set has no index.
-    # In `try` or `can`, the splat must work for every element, because the new code only reads one element.
-    # For example, `try(element(x[*].tags.env, 0), "")` falls back if any element lacks the tag.
-    if context.enclosing_try and not never_fails(splat.source_value, splat.site.each_steps):
-        return None
-    return splat

@@ -19,7 +19,8 @@ resource "other_thing" "a" { count = var.on ? 1 : 0 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
 CALL = 'module "m" {\n  source = "./%s"\n  id     = %%s\n}\n'
 JOIN = '$0join("", aws_vpc.a[*].id)'
-TRY = 'Convert to `try(aws_vpc.a[0].id, "")` (a plan may know less)'
+UNKNOWN = "may make other values unknown until apply"
+TRY = f'Convert to `try(aws_vpc.a[0].id, "")` ({UNKNOWN})'
 ONE = 'Convert to `one(aws_vpc.a[*].id)` (gives null instead of "")'
 
 
@@ -66,20 +67,29 @@ def test_one_is_not_offered_where_null_would_fail_or_change_a_test(text):
 @pytest.mark.parametrize(
     ("code", "offered"),
     [
-        ('$0concat(aws_vpc.a[*].id, ["none"])[0]', ['`try(aws_vpc.a[0].id, "none")` (a plan may know less)']),
+        (
+            '$0concat(aws_vpc.a[*].id, ["none"])[0]',
+            [f'`try(aws_vpc.a[0].id, "none")` ({UNKNOWN})'],
+        ),
         (
             '$0concat(aws_vpc.two[*].id, [""])[0]',
-            ['`try(aws_vpc.two[0].id, "")` (a plan may know less; only waits for that instance)'],
+            [f'`try(aws_vpc.two[0].id, "")` ({UNKNOWN}; only waits for that instance)'],
         ),
         (
             '$0concat(other_thing.a[*].labels, [""])[0]',
             [
-                '`try(other_thing.a[0].labels, "")` (a plan may know less)',
+                f'`try(other_thing.a[0].labels, "")` ({UNKNOWN})',
                 '`one(other_thing.a[*].labels)` (gives null instead of ""; may make the result sensitive)',
             ],
         ),
-        ('$0concat(var.hosts[*].name, tolist([""]))[0]', ['`try(var.hosts[0].name, "")` (a plan may know less)']),
-        ('$0concat(var.hosts[*].port, [""])[0]', ['`try(var.hosts[0].port, "")` (a plan may know less)']),
+        (
+            '$0concat(var.hosts[*].name, tolist([""]))[0]',
+            [f'`try(var.hosts[0].name, "")` ({UNKNOWN})'],
+        ),
+        (
+            '$0concat(var.hosts[*].port, [""])[0]',
+            [f'`try(var.hosts[0].port, "")` ({UNKNOWN})'],
+        ),
         # `concat` turns these ports into strings.
         ('$0concat(var.hosts[*].port, tolist([""]))[0]', []),
         ("$0concat(var.hosts[*].port, var.hosts[*].name)[0]", []),
@@ -92,3 +102,36 @@ def test_other_idioms(code, offered):
 def test_a_resource_that_only_exists_with_the_block_needs_no_fallback_or_label():
     text = f'resource "aws_subnet" "a" {{\n  count  = var.on ? 1 : 0\n  vpc_id = {JOIN}\n}}\n'
     assert titles(text) == ["Convert to `aws_vpc.a[0].id`"]
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        (
+            CALL % "stores" % "$0element(aws_vpc.two[*].id, count.index)\n  count = 2",
+            "`aws_vpc.two[count.index].id` (can fail `plan -refresh-only`)",
+        ),
+        (OUTPUT % "$0element(var.hosts[*].name, 0)", "`var.hosts[0].name` (check the plan)"),
+        (OUTPUT % "$0element(aws_vpc.a[*], 0)", "`aws_vpc.a[0]` (check the plan)"),
+        ('provider "aws" { profile = $0element(aws_vpc.a[*].id, 0) }', "`aws_vpc.a[0].id` (check the plan)"),
+        (OUTPUT % "$0element(aws_vpc.a[*].added_next_year, 0)", "`aws_vpc.a[0].added_next_year` (can fail `validate`)"),
+        (
+            OUTPUT % 'upper($0join("", other_thing.a[*].owner.id))',
+            f'`try(other_thing.a[0].owner.id, "")` (if it\'s a string; hides a missing attribute; {UNKNOWN})',
+        ),
+    ],
+)
+def test_a_conversion_that_the_rule_leaves_to_the_author_has_a_warning(text, title):
+    assert titles(text) == [f"Convert to {title}"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'terraform { required_version = "= 0.12.5" }\n' + OUTPUT % JOIN,
+        OUTPUT % "$0element(aws_vpc.a[*].idd, 0)",
+        OUTPUT % "$0concat(aws_vpc.a[*].id, [var.undeclared])[0]",
+    ],
+)
+def test_code_that_could_not_work_is_not_offered(text):
+    assert titles(text) == []
