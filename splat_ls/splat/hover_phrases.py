@@ -79,6 +79,19 @@ def quoted_code(context: NodeContext, max_length: int = _MAX_QUOTED) -> str | No
     return code_span(code)
 
 
+def definition_code(definition: NodeContext, max_length: int) -> str | None:
+    """Returns the code of a local or an argument on one line. None if it's too long, or may spell out a secret."""
+    # A heredoc is left out, because it can't be written on one line.
+    if calls_sensitive(definition) or "<<" in definition.text or definition.has_hole:
+        return None
+    return definition.one_line_of() if quoted_code(definition, max_length=max_length) else None
+
+
+def calls_sensitive(definition: NodeContext) -> bool:
+    """Returns whether an attribute calls `sensitive` anywhere. If so, quoting its code might reveal a secret."""
+    return any(call.name == "sensitive" for call, _ in definition.attribute.nodes(Call))
+
+
 def condition_clause(condition: NodeContext, *, holds: bool) -> str:
     """Says that a condition is true or false, without the double negative of "`x != null` is false"."""
     match condition.node:

@@ -27,11 +27,12 @@ _BLOCK_FRAME: Final = 3
 
 
 def hover_text(explanation: Explanation, *, is_markdown: bool) -> str:
-    """Returns a hover with the parts that `explanation` has: a sentence, equivalent code, a repair, type and value."""
+    """Returns a hover with the parts that `explanation` has: a sentence, notes, other code, type and value."""
     page = _Page(is_markdown=is_markdown)
     shape = explanation.shape
     if first := _first_paragraph(explanation):
         page.paragraphs.append(first)
+    page.paragraphs += explanation.notes
     if explanation.equivalent:
         page.paragraphs.append(page.block(visible(one_line(explanation.equivalent))))
     # A label that names a place gets its own line, because Neovim wraps a long line in the middle of a name.
