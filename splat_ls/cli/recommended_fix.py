@@ -1,4 +1,4 @@
-"""The `fix` command that the summary of `check` recommends."""
+"""The `fix` command that the summary of `check` or `fix` recommends."""
 
 from __future__ import annotations
 
@@ -19,7 +19,13 @@ _MAX_PATHS: Final = 5
 
 def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: FileOptions) -> str:
     """Returns a command that gets the same findings as a check of `paths`, and leaves unchecked files alone."""
-    words = ["splat-ls", "fix"]
+    targets = [STDIN] if STDIN in paths else _paths_to_fix(reports, paths)
+    return command_line(["splat-ls", "fix"], options, targets)
+
+
+def command_line(command: Sequence[str], options: FileOptions, targets: list[str]) -> str:
+    """Returns `command`, followed by the options that choose rules, files and values, and then by `targets`."""
+    words = list(command)
     if options.select:
         words += ["--select", ",".join(options.select)]
     if options.ignore:
@@ -38,7 +44,6 @@ def recommended_fix(reports: Sequence[Report], paths: Sequence[str], options: Fi
         words += ["--var-file", var_file]
     if options.stdin_filename:
         words += ["--stdin-filename", options.stdin_filename]
-    targets = [STDIN] if STDIN in paths else _paths_to_fix(reports, paths)
     if targets != [os.curdir]:
         words += _abridged(targets, "PATH...")
     return shlex.join(words)

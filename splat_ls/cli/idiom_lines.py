@@ -1,0 +1,51 @@
+"""The last lines of `splat-ls fix`, which are about old idioms. They aren't findings, and change no exit status."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from splat_ls.base.record import replace
+from splat_ls.cli.linter import Linter
+from splat_ls.cli.options import FileOptions
+from splat_ls.cli.problem import Problem
+from splat_ls.cli.recommended_fix import command_line
+from splat_ls.cli.report import Region, shown_path
+from splat_ls.cli.targets import STDIN
+from splat_ls.hcl.syntax.tree import Tree
+from splat_ls.ide.idioms_in_file import idioms_in_file
+from splat_ls.lint.messages.phrases import capitalized
+from splat_ls.splat.convert.modernize import Verdict
+from splat_ls.splat.rules.legacy_idiom import LegacyIdiom
+from splat_ls.terraform.module.required_version import place_of_sign, sign_of_old_module
+
+
+def staying_idioms(linter: Linter, files: Iterable[str]) -> list[str]:
+    """Returns a heading, and a line for each idiom that the rule leaves alone. An old module only gets one line."""
+    lines = []
+    for region, verdict in _idioms(linter, files):
+        module = verdict.idiom.context.module
+        if sign := sign_of_old_module(module):
+            lines.append(str(Problem(sign.message, *place_of_sign(module, sign))))
+        elif verdict.reason:
+            lines.append(f"{region}: {capitalized(verdict.reason)}")
+    return ["These old idioms stay as they are, which is often fine:", *dict.fromkeys(lines)] if lines else []
+
+
+def pointer_to_rule(linter: Linter, files: Iterable[str], paths: Sequence[str], options: FileOptions) -> Iterator[str]:
+    """Yields the command that rewrites idioms, if `files` have an idiom that the command would rewrite."""
+    if options.select or STDIN in paths or not linter.selection.includes(LegacyIdiom.code):
+        return
+    # Stay quiet where the settings mention the rule, because the user has already decided.
+    undecided = (path for path in files if LegacyIdiom.code not in linter.workspace.settings(path).rules)
+    if any(not verdict.reason for _, verdict in _idioms(linter, undecided)):
+        with_rule = replace(options, select=(LegacyIdiom.code,))
+        command = command_line(["splat-ls", "fix", "--unsafe"], with_rule, list(map(shown_path, paths)))
+        yield f"To modernize old idioms, run `{command}`."
+
+
+def _idioms(linter: Linter, files: Iterable[str]) -> Iterator[tuple[Region, Verdict]]:
+    for path in files:
+        with linter.problems.catching_crashes(path):
+            if isinstance(tree := linter.load(path), Tree):
+                for start, verdict in idioms_in_file(tree, linter.workspace.module(path)):
+                    yield Region.of(path, tree.document, verdict.idiom.context.span().shifted(start)), verdict
