@@ -29,7 +29,7 @@ export interface Range {
 export function createEditor(parent: HTMLElement, doc: string, worker: Worker, more: Extension): EditorView {
   const client = new LSPClient({
     timeout: 2 ** 31 - 1, // Python may take minutes to arrive.
-    initializationOptions: { "rules.prefer-splat": "hint", standalone: true },
+    initializationOptions: { "rules.prefer-splat": "hint", "rules.legacy-idiom": "hint", standalone: true },
     extensions: [{ clientCapabilities: CAPABILITIES }],
     notificationHandlers: { "textDocument/publishDiagnostics": showFindings },
   });

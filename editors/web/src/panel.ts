@@ -16,7 +16,7 @@ const SHOWN_FINDINGS = 100;
 const DOUBLE_CLICK_MILLISECONDS = 500;
 const DOUBLE_CLICK_PIXELS = 30;
 
-/** The paragraphs of a hover other than its sentence, which may be missing. */
+/** The paragraphs of a hover other than its sentence and its notes, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
 const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*):(?: (`+)(?!`)( ?)(?<line>.*)\3\2|\n(`{3,})terraform\n(?<lines>.*)\n\5| (?<words>.*))$/s;
 /** The words before a repair. They include its warnings and its place, as in "Probably meant (sorted by key), instead of `x[*]`". */
@@ -118,6 +118,7 @@ async function tooltip(view: EditorView, position: number): Promise<Tooltip | nu
 interface Meaning {
   range?: Range;
   sentence?: string;
+  notes?: string[];
   code?: string;
   repair?: { label: string; code: string };
   results?: { label: string; text: string }[];
@@ -132,7 +133,8 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
     return {};
   }
   const parts = (hover.contents as MarkupContent).value.split("\n\n");
-  const sentence = parts.find((part) => !CODE_BLOCK.test(part) && !RESULT.test(part));
+  const [sentence, ...laterText] = parts.filter((part) => !CODE_BLOCK.test(part) && !RESULT.test(part));
+  const notes = laterText.filter((part) => !REPAIR_LABEL.test(part));
   const blocks = parts.flatMap((part) => CODE_BLOCK.exec(part)?.[2] ?? []);
   const [repairLabel] = parts.flatMap((part) => REPAIR_LABEL.exec(part)?.[0] ?? []);
   const repair = repairLabel ? { label: repairLabel, code: blocks.pop()! } : undefined;
@@ -141,7 +143,7 @@ async function askMeaning(view: EditorView, offset: number): Promise<Meaning> {
     return found ? [{ label: found.label!, text: found.line ?? found.lines ?? found.words! }] : [];
   });
   const { start, end } = hover.range!;
-  return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, code: blocks[0], repair, results };
+  return { range: { from: plugin.fromPosition(start, doc), to: plugin.fromPosition(end, doc) }, sentence, notes, code: blocks[0], repair, results };
 }
 
 function askActions(view: EditorView, offset: number): Promise<CodeAction[]> {
@@ -178,7 +180,7 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
 }
 
 /** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
-function* explanation({ range, sentence = "", code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
+function* explanation({ range, sentence = "", notes = [], code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
   const isSame = repair === undefined && !sentence.endsWith(":");
   const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
   const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
@@ -191,6 +193,9 @@ function* explanation({ range, sentence = "", code, repair, results = [] }: Mean
     // Say what's wrong, because no finding at this position does.
     // For example, the finding of `[for w in x[*].id : w.id]` is at `w.id`, not at `for`.
     yield element("p", "sentence", ...inline(sentence.replace(LEAD_IN, "")));
+  }
+  for (const note of notes) {
+    yield element("p", "", ...inline(note));
   }
   for (const { label, text } of results) {
     yield element("h2", "", label);
