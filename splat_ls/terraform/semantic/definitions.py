@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import islice
 
 from splat_ls.base.record import Record, replace
+from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.items import PlacedAttribute
-from splat_ls.hcl.syntax.nodes import Expression, Traversal, Variable, children
+from splat_ls.hcl.syntax.nodes import Call, Expression, For, IndexStep, Traversal, Variable, children, step_name, walk
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.module.block_scope import repeating_blocks
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.references import defining_local, local_of
+from splat_ls.terraform.semantic.optional_collections import is_empty_collection, optional_collection
+from splat_ls.terraform.semantic.references import defining_local, local_of, prefix, resolved_path
 
 
 class Iteration(Record):
@@ -103,3 +106,54 @@ def local_value(reference: NodeContext) -> NodeContext | None:
     if local is None:
         return None
     return argument_context(reference.module, local, "value")
+
+
+def passed_filters(reference: NodeContext) -> Iterator[tuple[NodeContext, str, list[object]]]:
+    """Yields `(condition, loop variable, attribute names)` for each `if` of a `for` that a node's value has passed.
+
+    For example, `each.value.hosts` gives `(s.public, "s", ["hosts"])` in a block with
+    `for_each = { for k, s in var.sites : k => s if s.public }`.
+    """
+    waiting: list[tuple[NodeContext, list[object]]] = [(reference, [])]
+    for context, path in islice(waiting, 100):  # The limit ends a cycle of locals.
+        match context.consuming_loop, path:
+            case For() as loop, [None, *names] if loop.condition and all(isinstance(name, str) for name in names):
+                yield context.attribute.context_of(loop.condition), loop.value_name, names
+        waiting += _copied_from(through_locals(context), path)
+
+
+def _copied_from(context: NodeContext, path: list[object]) -> Iterator[tuple[NodeContext, list[object]]]:
+    """Follows the part of a node's value at `path` one step backward, and yields `(node, path)` for the same part.
+
+    A path lists the steps that lead from a value to one of its parts:
+
+    - A name reads that attribute, None reads any element, and `"<key>"` reads any key.
+    - The `resolved_path` of a collection indexes that collection with the value so far.
+      For example, `var.sites[k].hosts` is at the path `[resolved_path(var.sites), "hosts"]` from `k`.
+    """
+    iteration = binding_iteration(context)
+    match context.node, path:
+        case _ if iteration and context.text == iteration.element_code:
+            yield iteration.source, [None, *path]
+        case _, [indexed, *rest] if iteration and context.text == iteration.key_code:
+            # A key only stands for its element in its own collection, as in `[for k, s in var.sites : var.sites[k]]`.
+            is_own = indexed == resolved_path(context.module, iteration.source.expression)
+            yield iteration.source, [None, *rest] if is_own else ["<key>", *path]
+        case Traversal(steps=(*earlier, last)) as node, _:
+            owner = prefix(node, len(earlier))
+            yield context.inside(owner), [step_name(last), *path]
+            # Don't follow the index of a collection that a loop variable names, because that name may be shadowed.
+            # For example, two loops can each have their own `group.sites`.
+            if isinstance(last, IndexStep) and not any(binding_iteration(context.inside(n)) for n in walk(owner)):
+                yield context.inside(last.key), [resolved_path(context.module, owner), *path]
+        case (For(key=kept), ["<key>", *rest]) | (For(body=kept, grouping=False), [_, *rest]) if kept:
+            yield context.inside(kept), rest  # In brackets, `key` is None: the keys are new positions.
+        case Call(name="toset", arguments=(inner,), expand=False), [_, *rest]:
+            yield context.inside(inner), [None, *rest]  # The keys of a set are its elements.
+        case Call(name=name, arguments=(inner, *others), expand=False), _ if has_trait(name, Trait.KEEPS_ELEMENTS):
+            # Don't follow a key, because functions such as `values` renumber the elements.
+            # Other arguments must be empty, because their elements haven't passed the filter: `concat(x, var.more)`.
+            if path[:1] != ["<key>"] and all(is_empty_collection(context.module, other) for other in others):
+                yield context.inside(inner), path
+        case node, _ if optional := optional_collection(context.module, node):
+            yield context.inside(optional.collection), path

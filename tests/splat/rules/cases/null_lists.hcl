@@ -138,3 +138,129 @@ variable "pools" { type = list(object({ taints = optional(list(object({ key = st
 resource "terraform_data" "a" { triggers_replace = var.pools[*].taints[*].key }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.pools[*].taints` is null
 #> manual: Use `[for o in var.pools : coalesce(o.taints, [])[*].key]` (may change the result of `triggers_replace`)
+
+### A filter protects the iterator of a `dynamic` block
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+resource "other_thing" "this" {
+  dynamic "app" {
+    for_each = [for app in var.apps : app if app.hosts != null]
+    content { hosts = app.value.hosts[*] }
+  }
+}
+
+### Near misses: the filter lets null through
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+locals {
+  a = [for app in [for a in var.apps : a if a.public || a.hosts != null] : app.hosts[*]]
+#>                                                                         ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  b = [for app in [for a in var.apps : a if can(a.hosts)] : app.hosts[*]]
+#>                                                          ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  c = [for app in [for a in var.apps : a if a.hosts == null] : app.hosts[*]]
+#>                                                             ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  d = [for app in [for a in var.apps : a if try(a.hosts, []) != []] : app.hosts[*]]
+#>                                                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
+
+### Near misses: the filter tests another list
+variable "apps" {
+  type = map(object({
+    public = optional(bool, true)
+    hosts  = optional(list(object({ name = string })))
+    disks  = optional(list(object({ name = string })))
+    backup = optional(object({ hosts = optional(list(object({ name = string }))) }), {})
+  }))
+}
+locals {
+  a = [for app in [for a in var.apps : a if a.disks != null] : app.hosts[*]]
+#>                                                             ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  b = [for app in [for a in var.apps : a if a.hosts != null] : app.backup.hosts[*]]
+#>                                                             ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.backup.hosts` is null
+#> update: Use `coalesce(app.backup.hosts, [])[*]`
+  c = [for app in [for a in var.apps : a if a.backup.hosts != null] : app.hosts[*]]
+#>                                                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  d = [for app in [for a in var.apps : a.backup if a.hosts != null] : app.hosts[*]]
+#>                                                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
+
+### Near misses: the filter tests another element
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+variable "others" { type = map(object({ hosts = optional(list(string)) })) }
+locals {
+  hosted = { for name, app in var.apps : name => app if app.hosts != null }
+  a      = [for name, app in local.hosted : var.others[name].hosts[*]]
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.others[name].hosts` is null
+#> update: Use `coalesce(var.others[name].hosts, [])[*]`
+  b      = [for app in local.hosted : [for app in var.others : app.hosts[*]]]
+#>                                                             ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+  c      = [for o in var.others : [for app in [for a in var.apps : o if a.hosts != null] : app.hosts[*]]]
+#>                                                                                         ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
+
+### Near miss: other elements join those that passed the filter
+variable "apps" { type = list(object({ hosts = optional(list(string)) })) }
+locals { a = [for app in concat([for a in var.apps : a if a.hosts != null], var.apps) : app.hosts[*]] }
+#>                                                                                      ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+
+### Near misses: the index isn't the key that passed the filter
+variable "apps" { type = list(object({ hosts = optional(list(string)) })) }
+locals {
+  a = [for i, _ in [for j, app in var.apps : j if app.hosts != null] : var.apps[i].hosts[*]]
+#>                                                                     ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.apps[i].hosts` is null
+#> update: Use `coalesce(var.apps[i].hosts, [])[*]`
+  b = [for i, _ in values({ for j, app in var.apps : j => j if app.hosts != null }) : var.apps[i].hosts[*]]
+#>                                                                                    ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.apps[i].hosts` is null
+#> update: Use `coalesce(var.apps[i].hosts, [])[*]`
+  c = [for i in { for j, app in var.apps : j => 0 if app.hosts != null } : var.apps[i].hosts[*]]
+#>                                                                         ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.apps[i].hosts` is null
+#> update: Use `coalesce(var.apps[i].hosts, [])[*]`
+  d = [for i in [for name in var.names : name if name == "0"] : var.apps[i].hosts[*]]
+#>                                                              ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `var.apps[i].hosts` is null
+#> update: Use `coalesce(var.apps[i].hosts, [])[*]`
+}
+
+### Near miss: a shadowed name makes two maps look alike
+variable "groups" { type = list(map(object({ hosts = optional(list(string)) }))) }
+locals {
+  a = [for group in var.groups : [
+    for name in [for key, app in group : key if app.hosts != null] : [for group in var.groups : group[name].hosts[*]]
+#>                                                                                              ^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `group[name].hosts` is null
+#> update: Use `coalesce(group[name].hosts, [])[*]`
+  ]]
+}
+
+### Near miss: a grouped element is a list, so the filter tests another level
+variable "groups" { type = list(map(object({ hosts = optional(list(string)) }))) }
+locals {
+  grouped = { for group in var.groups : "all" => group... if try(group.hosts, null) != null }
+  a       = [for app in local.grouped["all"][0] : app.hosts[*]]
+#>                                                ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
+
+### Near miss: an override replaces the filter
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+resource "terraform_data" "this" {
+  for_each = { for name, app in var.apps : name => app if app.hosts != null }
+  input    = each.value.hosts[*]
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `each.value.hosts` is null
+#> manual: Use `coalesce(each.value.hosts, [])[*]`
+}
+#- override.tf
+resource "terraform_data" "this" { for_each = var.apps }
+
+### The search for a filter ends in a cycle of locals
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+locals {
+  name = try(local.name)
+  a    = var.apps[local.name].hosts[*]
+}

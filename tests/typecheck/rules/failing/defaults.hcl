@@ -85,3 +85,13 @@ module "log" {
 variable "enabled" { default = true }
 resource "terraform_data" "log" { count = var.enabled ? 1 : 0 }
 output "path" { value = "logs/${one(terraform_data.log[*].id)}" }
+
+### A filter lets a null list through
+variable "apps" {
+  type    = map(object({ hosts = optional(list(object({ name = string }))) }))
+  default = { db = {} }
+}
+
+output "names" {
+  value = [for app in [for a in var.apps : a if can(a.hosts)] : app.hosts[*].name] # becomes [for app in [for a in var.apps : a if can(a.hosts)] : coalesce(app.hosts, [])[*].name]
+}

@@ -263,3 +263,59 @@ output "ports" {
 output "disks" {
   value = var.vm.disks == [] ? "none" : "some" # expected list-comparison: it's never true
 }
+
+### A filter has removed the null lists
+variable "on" { default = true }
+
+variable "apps" {
+  type = map(object({
+    public = optional(bool, true)
+    hosts  = optional(list(object({ name = string })))
+    backup = optional(object({ hosts = optional(list(object({ name = string }))) }), {})
+  }))
+  default = { web = { hosts = [{ name = "a" }], backup = { hosts = [] } }, db = {} }
+}
+
+locals {
+  hosted = { for name, app in var.apps : name => app if app.hosts != null }
+  public = { for name, app in local.hosted : (name) => (app) if app.public }
+  listed = values(local.hosted)
+
+  in_a_loop   = [for app in local.hosted : app.hosts[*].name]
+  two_filters = [for app in local.public : app.hosts.*.name]
+  by_name     = local.hosted["web"].hosts[*].name
+  in_a_splat  = local.listed[*].hosts[*].name
+  by_key      = [for name, _ in local.public : var.apps[name].hosts[*].name]
+  after_try   = [for app in local.hosted : try(app.hosts, [])[*].name]
+  in_a_string = "%{for app in local.hosted}${join(",", app.hosts[*].name)}%{endfor}"
+
+  nested = [for app in [for a in var.apps : a if a.backup.hosts != null] : app.backup.hosts[*].name]
+  part   = [for backup in [for a in var.apps : a.backup if a.backup.hosts != null] : backup.hosts[*].name]
+
+  with_and      = [for app in [for a in var.apps : a if a.public && a.hosts != null] : app.hosts[*].name]
+  with_not      = [for app in [for a in var.apps : a if !(a["hosts"] == null)] : app.hosts[*].name]
+  with_can      = [for app in [for a in var.apps : a if can(a.hosts[0])] : app.hosts[*].name]
+  with_try      = [for app in [for a in var.apps : a if try(a.hosts, null) != null] : app.hosts[*].name]
+  with_lookup   = [for app in [for a in var.apps : a if lookup(a, "hosts", null) != null] : app.hosts[*].name]
+  with_coalesce = [for app in [for a in var.apps : a if length(coalesce(a.hosts, [])) > 0] : app.hosts[*].name]
+}
+
+resource "terraform_data" "by_value" {
+  for_each = { for name, app in var.apps : name => app if app.hosts != null }
+  input    = each.value.hosts[*].name
+}
+
+resource "terraform_data" "optional" {
+  for_each = var.on ? local.hosted : {}
+  input    = [each.value.hosts[*].name, var.apps[each.key].hosts[*].name]
+}
+
+resource "terraform_data" "by_key" {
+  for_each = toset([for name, app in var.apps : name if try(length(app.hosts), 0) > 0])
+  input    = [var.apps[each.key].hosts[*].name, var.apps[each.value].hosts[*].name]
+}
+
+resource "terraform_data" "by_position" {
+  count = length(local.listed)
+  input = local.listed[count.index].hosts[*].name
+}
