@@ -129,3 +129,51 @@ locals { a = var.on ? one(var.zones) : var.names }
 locals { a = var.on ? one(var.zones) : toset(var.names) }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: One result is a string, the other a set
 #> guess: Use `var.on ? var.zones : toset(var.names)` (both as lists)
+
+### The instance of an optional block gets a splat first, because brackets fail while the block is off
+locals {
+  maybe = terraform_data.maybe
+  a     = concat(terraform_data.maybe[0].id, var.names)
+#>               ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `terraform_data.maybe[*].id`
+#> update: Use `[terraform_data.maybe[0].id]`
+  b     = concat(var.names, (terraform_data.maybe.0.id))
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-index: Legacy index syntax
+#> safe: Use `terraform_data.maybe[0].id`
+#>                           ^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `terraform_data.maybe[*].id`
+#> update: Use `[terraform_data.maybe.0.id]`
+  c     = concat(local.maybe[0].id, var.names)
+#>               ^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `local.maybe[*].id`
+#> update: Use `[local.maybe[0].id]`
+}
+
+locals { a = concat(terraform_data.off[0].id, var.names) }
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `concat` takes lists, not a string
+#> update: Use `terraform_data.off[*].id`
+#>                  ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
+
+resource "aws_instance" "this" { security_groups = terraform_data.maybe[0].id }
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `security_groups` takes a set, not a string
+#> update: Use `terraform_data.maybe[*].id`
+#> update: Use `[terraform_data.maybe[0].id]`
+
+### Near misses: the instance exists, or the splat would list other instances too
+resource "terraform_data" "several" { count = var.on ? 3 : 0 }
+locals {
+  a = concat(terraform_data.one[0].id, var.names)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `[terraform_data.one[0].id]`
+  b = concat(terraform_data.several[0].id, var.names)
+#>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `concat` takes lists, not a string
+#> update: Use `[terraform_data.several[0].id]`
+  c = var.on ? concat(terraform_data.maybe[0].id, var.names) : []
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `concat` takes lists, not a string
+#> update: Use `[terraform_data.maybe[0].id]`
+}
+
+### Near miss: in `try`, the missing instance selects the fallback
+locals { a = try(concat(terraform_data.maybe[0].id, var.names), ["none"]) }
+#>                      ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `concat` takes lists, not a string (the fallback always wins)
+#> update: Use `[terraform_data.maybe[0].id]`

@@ -110,3 +110,17 @@ resource "terraform_data" "private" { count = var.on ? 1 : 0 }
 output "id" {
   value = try(terraform_data.public[0].id, terraform_data.private[0].id) # advised try(terraform_data.public[0].id, one(terraform_data.private[*].id))
 }
+
+### The ID of an optional block as a list, while the block is on
+variable "create" { default = true }
+resource "terraform_data" "vpc" { count = var.create ? 1 : 0 }
+output "ids" {
+  value = concat(terraform_data.vpc[0].id, ["a"]) # advised concat(terraform_data.vpc[*].id, ["a"])
+}
+
+### The ID of an optional block as a list, while the block is off
+variable "create" { default = false }
+resource "terraform_data" "vpc" { count = var.create ? 1 : 0 }
+output "ids" {
+  value = concat(terraform_data.vpc[0].id, ["a"]) # advised concat(terraform_data.vpc[*].id, ["a"])
+}
