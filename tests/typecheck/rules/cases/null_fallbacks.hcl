@@ -147,3 +147,63 @@ module "c" {
 #- c/main.tf
 variable "x" {}
 resource "terraform_data" "a" { for_each = try(var.x, toset([])) }
+
+### An index replaces the `one` that keeps `try` from falling back
+locals { a = "a/${try(one(terraform_data.off[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `terraform_data.off[0].id` instead of `one(terraform_data.off[*].id)`
+
+locals { a = upper(try((one(terraform_data.off.*.id)), "")) }
+#>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `terraform_data.off[0].id` instead of `one(terraform_data.off.*.id)`
+#>                          ^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat: Legacy splat syntax
+#> safe: Use `terraform_data.off[*].id`
+
+locals { a = "a/${try(one(terraform_data.off[*].id), var.name)}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `terraform_data.off[0].id` instead of `one(terraform_data.off[*].id)`
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.off[0].id`
+
+locals { a = "a/${try(terraform_data.off[0].output, one(terraform_data.off[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `terraform_data.off[0].id` instead of `one(terraform_data.off[*].id)`
+
+locals { id = try(one(terraform_data.off[*].id), "none") }
+locals { a = "a/${local.id}" }
+#>                ^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `terraform_data.off[0].id` in `local.id`
+
+module "c" {
+  source = "./c"
+  on     = false
+#>         ^^^^^ warning fails-by-default: This makes the module's `output.a` fail: `try(one(terraform_data.x[*].id), "none")` is null
+#> There, use `terraform_data.x[0].id` instead of `one(terraform_data.x[*].id)`
+}
+#- c/main.tf
+variable "on" { default = true }
+resource "terraform_data" "x" { count = var.on ? 1 : 0 }
+output "a" { value = "a/${try(one(terraform_data.x[*].id), "none")}" }
+
+### Near misses: an index wouldn't help, or would change the result while the block is on
+locals { a = "a/${try(one(terraform_data.off[*].id), null)}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(one(terraform_data.off[*].id), null)` is null
+
+locals { a = "a/${try(terraform_data.off[0].id, one(terraform_data.off[*].id))}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+
+resource "terraform_data" "several" { count = var.off ? 3 : 0 }
+locals { a = "a/${try(one(terraform_data.several[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+
+resource "terraform_data" "object" {
+  lifecycle { enabled = var.off }
+}
+locals { a = "a/${try(one(terraform_data.object[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+
+locals { a = "a/${try(one(terraform_data.off.*.output[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+#>                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ information legacy-splat-index: Legacy splat syntax
+#> safe: Use `(terraform_data.off[*].output)[*].id`
+#> manual: Use `terraform_data.off[*].output[*].id` (for each element)

@@ -95,3 +95,10 @@ variable "apps" {
 output "names" {
   value = [for app in [for a in var.apps : a if can(a.hosts)] : app.hosts[*].name] # becomes [for app in [for a in var.apps : a if can(a.hosts)] : coalesce(app.hosts, [])[*].name]
 }
+
+### `one` keeps `try` from falling back in a string
+variable "create" { default = false }
+resource "terraform_data" "club" { count = var.create ? 1 : 0 }
+output "path" {
+  value = "a/${try(one(terraform_data.club[*].id), "none")}" # advised "a/${try(terraform_data.club[0].id, "none")}"
+}
