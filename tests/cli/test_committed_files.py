@@ -18,6 +18,7 @@ LONG_PATH = f"legacy/{'a' * 70}/{'b' * 70}/main.tf"
 COMMITTED = {"legacy/main.tf", LONG_PATH, "legacy/link/é ü.tf", "net/a.gen.tf", "net/main.tf"}
 # Some of these paths are the start or the end of a committed path.
 UNTRACKED = {"generated/main.tf", "legacy/new.tf", "legacy/a/main.tf", "a.gen.tf", "net/b.gen.tf"}
+WARNING = "warning: Can't tell whether Git ignores "
 COMMIT = "-c user.name=a -c user.email=a@example.com commit -q -m first"
 
 
@@ -34,8 +35,10 @@ def add_untracked(folder):
 
 
 def reported(ran):
-    assert (ran.status, ran.err) == (1, "")
-    return set(re.findall(r"(?m)^(.+):2:\d+: ", ran.out))
+    """Returns the files with findings, and `WARNING` if the command has printed that warning."""
+    assert ran.status == 1
+    assert not ran.err or ran.err.startswith(WARNING)
+    return set(re.findall(r"(?m)^(.+):2:\d+: ", ran.out)) | set(re.findall(WARNING, ran.err))
 
 
 @pytest.fixture
@@ -94,7 +97,7 @@ def test_a_worktree_without_its_repository_is_checked_in_full(splat_ls, check_wi
     git(splat_ls.folder / "main", "worktree add -q ../linked")
     add_untracked(splat_ls.folder / "linked")
     (splat_ls.folder / "main").rename("elsewhere")
-    assert check_without_git("linked") == {f"linked/{path}" for path in COMMITTED | UNTRACKED}
+    assert check_without_git("linked") == {f"linked/{path}" for path in COMMITTED | UNTRACKED} | {WARNING}
 
 
 def test_a_submodule_in_an_ignored_folder(splat_ls, check_without_git):
@@ -120,7 +123,7 @@ def test_every_file_is_checked_if_the_index_has_another_format(splat_ls, check_w
     for command in commands:
         git(splat_ls.folder, command)
     splat_ls.write(dict.fromkeys(COMMITTED | UNTRACKED, WRONG) | IGNORE_FILES)
-    assert check_without_git() == COMMITTED | UNTRACKED
+    assert check_without_git() == {*COMMITTED, *UNTRACKED, WARNING}
 
 
 @pytest.mark.parametrize(
@@ -139,7 +142,7 @@ def test_every_file_is_checked_if_the_index_is_broken(splat_ls, check_without_gi
     commit(splat_ls.folder)
     index = Path(".git/index")
     index.write_bytes(damage(index.read_bytes()))
-    assert check_without_git() == COMMITTED | UNTRACKED
+    assert check_without_git() == {*COMMITTED, *UNTRACKED, WARNING}
 
 
 @needs_permissions
@@ -147,7 +150,7 @@ def test_every_file_is_checked_if_the_index_is_broken(splat_ls, check_without_gi
 def test_every_file_is_checked_if_the_index_is_forbidden(splat_ls, path):
     commit(splat_ls.folder)
     with forbidden(splat_ls.folder / path):
-        assert reported(run_splat_ls("check --format concise")) == COMMITTED | UNTRACKED
+        assert reported(run_splat_ls("check --format concise")) == {*COMMITTED, *UNTRACKED, WARNING}
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no named pipes in folders.")
@@ -155,14 +158,14 @@ def test_a_pipe_called_index_is_not_read(splat_ls, check_without_git):
     commit(splat_ls.folder)
     os.remove(".git/index")
     os.mkfifo(".git/index")
-    assert check_without_git() == COMMITTED | UNTRACKED
+    assert check_without_git() == {*COMMITTED, *UNTRACKED, WARNING}
 
 
 def test_every_file_is_checked_if_only_a_part_of_the_repository_was_copied(splat_ls, check_without_git):
     commit(splat_ls.folder / "app")
     shutil.move("app/.git", "original")
     splat_ls.write({"app/.git/HEAD": "ref: refs/heads/main\n"})
-    assert check_without_git("app") == {f"app/{path}" for path in COMMITTED | UNTRACKED}
+    assert check_without_git("app") == {f"app/{path}" for path in COMMITTED | UNTRACKED} | {WARNING}
 
 
 @pytest.mark.parametrize(("is_committed", "status"), [(True, 1), (False, 0)])

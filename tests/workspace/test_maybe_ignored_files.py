@@ -1,0 +1,125 @@
+"""If neither Git nor its index can be read, a file that matches `.gitignore` is checked, but not edited unasked."""
+
+import asyncio
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING
+from tests.support.editor import Editor
+from tests.support.folders import git, write
+
+OLD = 'variable "on" { type = bool }\nprovider "aws" { allowed_account_ids = var.accounts.*.id }\n'
+MAYBE_IGNORED = ["net/local_override.tf", "generated/main.tf"]
+FILES = ["net/main.tf", *MAYBE_IGNORED]
+WARNING = (
+    "warning: Can't tell whether Git ignores generated/main.tf and 1 other file, because neither Git nor its index can "
+    "be read. `check` reads such a file, but `fix` skips it unless you name it or pass --no-gitignore\n"
+)
+
+
+@pytest.fixture(autouse=True)
+def worktree_without_repository(tmp_path):
+    write(tmp_path, {".git": "gitdir: /missing/.git/worktrees/a\n", ".gitignore": "*_override.tf\ngenerated/\n"})
+
+
+def fixed_files(splat_ls, command):
+    splat_ls.write(dict.fromkeys(FILES, OLD))
+    assert splat_ls(command).status == 0
+    return [path for path in FILES if splat_ls.read(path) != OLD]
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("fix", ["net/main.tf"]),
+        ("fix --unsafe net generated", ["net/main.tf"]),
+        ("fix net net/local_override.tf", ["net/main.tf", "net/local_override.tf"]),
+        ("fix --no-gitignore", FILES),
+    ],
+)
+def test_what_fix_edits(splat_ls, command, expected):
+    assert fixed_files(splat_ls, command) == expected
+
+
+@pytest.mark.parametrize("command", ["check", "check net generated", "fix"])
+def test_both_commands_say_why_once(splat_ls, command):
+    splat_ls.write(dict.fromkeys(FILES, OLD))
+    assert splat_ls(command).err == WARNING
+
+
+@pytest.mark.parametrize(
+    "command", ["check --no-gitignore", "check net/local_override.tf", "check --exclude net,generated ."]
+)
+def test_no_warning_without_a_doubt(splat_ls, command):
+    splat_ls.write(dict.fromkeys([*FILES, "main.tf"], OLD))
+    assert splat_ls(command).err == ""
+
+
+def test_fix_edits_a_committed_file_if_the_index_can_be_read(splat_ls, monkeypatch):
+    Path(".git").unlink()
+    splat_ls.write(dict.fromkeys(FILES, OLD))
+    git(splat_ls.folder, "init -q")
+    git(splat_ls.folder, "add --force net")
+    with monkeypatch.context() as patch:
+        patch.setenv("PATH", "")
+        assert fixed_files(splat_ls, "fix") == ["net/main.tf", "net/local_override.tf"]
+    # A change of the index is noticed, as it has to be in the server.
+    git(splat_ls.folder, "add --force generated")
+    monkeypatch.setenv("PATH", "")
+    assert fixed_files(splat_ls, "fix") == FILES
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="The path of the index is spelled differently on Windows.")
+def test_the_index_is_read_once_for_all_folders(splat_ls, monkeypatch):
+    Path(".git").unlink()
+    splat_ls.write({f"infra/{name}/a_override.tf": OLD for name in "abc"})
+    git(splat_ls.folder, "init -q")
+    git(splat_ls.folder, "add --force .")
+    monkeypatch.setenv("PATH", "")
+    read = []
+    read_bytes = Path.read_bytes
+    monkeypatch.setattr(Path, "read_bytes", lambda path: read.append(path.name) or read_bytes(path))
+    assert "3 files" in splat_ls("check infra/a infra/b infra/c").out
+    assert read.count("index") == 1
+
+
+def edited_files(tmp_path, edit):
+    return sorted(uri.removeprefix(f"{tmp_path.as_uri()}/") for uri in edit["changes"])
+
+
+@pytest.mark.parametrize("has_root", [True, False])
+def test_fix_all_in_workspace_only_edits_such_a_file_if_it_is_open(tmp_path, has_root):
+    write(tmp_path, dict.fromkeys(["main.tf", "closed_override.tf", "open_override.tf"], OLD))
+
+    async def run():
+        editor = Editor(tmp_path, has_root=has_root)
+        editor.open("open_override.tf", OLD)
+        await editor.run("splat-ls.fixAllInWorkspace")
+        return editor
+
+    editor = asyncio.run(run())
+    assert edited_files(tmp_path, *editor.edits) == ["main.tf", "open_override.tf"]
+    assert any("Skipped the closed files that match .gitignore" in message for message in editor.messages)
+
+
+@pytest.mark.parametrize("trigger", [1, AUTOMATIC])
+def test_updating_references_leaves_such_a_file_to_the_author(tmp_path, trigger):
+    write(tmp_path, {".gitignore": "local.tf\n", "local.tf": IPS, "outputs.tf": IDS})
+    editor = Editor(tmp_path, text_document=RESOLVING)
+    file = editor.open("main.tf", BLOCK)
+    (offered,) = [action for action in file.actions(0, triggerKind=trigger) if action["title"].startswith("Update ")]
+    action = editor.ask("codeAction/resolve", offered)
+    assert edited_files(tmp_path, action["edit"]) == ["outputs.tf"]
+    assert "1 of 2" in action["title"] + action["command"]["arguments"][0]
+    assert any("local.tf, because it matches .gitignore" in message for message in editor.messages)
+
+
+@pytest.mark.parametrize(("name", "is_offered"), [("locals.tf", True), ("generated.tf", False)])
+def test_a_local_in_such_a_file_gets_no_fix(tmp_path, name, is_offered):
+    local = 'locals { hosts = [for zone in ["a", "b"] : [for n in [1, 2] : { name = "${zone}${n}" }]] }\n'
+    write(tmp_path, {".gitignore": "generated.tf\n", name: local})
+    file = Editor(tmp_path).open("main.tf", 'output "names" { value = [for host in local.hosts : host.name] }\n')
+    titles = [action["title"] for action in file.actions(file.text.index("host.name") + 6)]
+    assert any("where `local.hosts` is defined" in title for title in titles) is is_offered
