@@ -192,6 +192,11 @@ locals { a = "a/${try(one(terraform_data.off[*].id), null)}" }
 locals { a = "a/${try(terraform_data.off[0].id, one(terraform_data.off[*].id))}" }
 #>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
 
+resource "terraform_data" "second" { count = var.off ? 1 : 0 }
+locals { a = "a/${try(one(terraform_data.off[*].id), one(terraform_data.second[*].id), "none")}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns null, not its fallback
+
 resource "terraform_data" "several" { count = var.off ? 3 : 0 }
 locals { a = "a/${try(one(terraform_data.several[*].id), "none")}" }
 #>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
