@@ -57,6 +57,11 @@ def test_no_warning_without_a_doubt(splat_ls, command):
     assert splat_ls(command).err == ""
 
 
+def test_fix_does_not_claim_that_there_is_nothing_to_fix(splat_ls):
+    splat_ls.write({"main.tf": "", "generated/main.tf": OLD})
+    assert splat_ls("fix").out == "Nothing was fixed.\n"
+
+
 def test_fix_edits_a_committed_file_if_the_index_can_be_read(splat_ls, monkeypatch):
     Path(".git").unlink()
     splat_ls.write(dict.fromkeys(FILES, OLD))
