@@ -14,6 +14,7 @@ from splat_ls.cli.targets import STDIN
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.ide.idioms_in_file import idioms_in_file
 from splat_ls.lint.messages.phrases import capitalized
+from splat_ls.lint.settings import Settings
 from splat_ls.splat.convert.modernize import Verdict
 from splat_ls.splat.rules.legacy_idiom import LegacyIdiom
 from splat_ls.terraform.module.required_version import place_of_sign, sign_of_old_module
@@ -35,16 +36,22 @@ def pointer_to_rule(linter: Linter, files: Iterable[str], paths: Sequence[str], 
     """Yields the command that rewrites idioms, if `files` have an idiom that the command would rewrite."""
     if options.select or STDIN in paths or not linter.selection.includes(LegacyIdiom.code):
         return
-    # Stay quiet where the settings mention the rule, because the user has already decided.
-    undecided = (path for path in files if LegacyIdiom.code not in linter.workspace.settings(path).rules)
-    if any(not verdict.reason for _, verdict in _idioms(linter, undecided)):
+    undecided = (path for path in files if not _mentions_rule(linter.workspace.settings(path)))
+    if any(verdict.fix for _, verdict in _idioms(linter, undecided)):
         with_rule = replace(options, select=(LegacyIdiom.code,))
         command = command_line(["splat-ls", "fix", "--unsafe"], with_rule, list(map(shown_path, paths)))
         yield f"To modernize old idioms, run `{command}`."
 
 
+def _mentions_rule(settings: Settings) -> bool:
+    """Returns whether the user has already decided about the rule, or has turned its group off."""
+    return LegacyIdiom.code in settings.rules or LegacyIdiom().group in settings.off_groups
+
+
 def _idioms(linter: Linter, files: Iterable[str]) -> Iterator[tuple[Region, Verdict]]:
-    for path in files:
+    # Skip a file that the check has failed on, because the same error would be reported twice.
+    failed = {error.path for error in linter.problems.errors}
+    for path in (file for file in files if file not in failed):
         with linter.problems.catching_crashes(path):
             if isinstance(tree := linter.load(path), Tree):
                 for start, verdict in idioms_in_file(tree, linter.workspace.module(path)):

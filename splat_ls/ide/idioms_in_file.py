@@ -38,5 +38,4 @@ def is_ignored(verdict: Verdict, section_start: Offset, comments: Suppressions) 
 
 def idiom_edits(tree: Tree, module: Module) -> tuple[TextEdit, ...]:
     """Returns the edits that `fix --unsafe --select legacy-idiom` makes in a file."""
-    idioms = idioms_in_file(tree, module)
-    return compatible(fix.shifted(start) for start, verdict in idioms if (fix := verdict.bulk_fix))
+    return compatible(verdict.fix.shifted(start) for start, verdict in idioms_in_file(tree, module) if verdict.fix)

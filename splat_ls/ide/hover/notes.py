@@ -39,7 +39,7 @@ def _deciding_block(context: NodeContext) -> Declaration | None:
     Nor does `web` in `web[0].disks[*].id`, because that splat lists the disks of one instance.
     """
     match context.node:
-        case Call(name="try", arguments=(first, *_), expand=False):
+        case Call(name="try", arguments=(first, _, *_), expand=False):
             inner = context.inside(first).unwrapped
             reference = block_reference(inner)
             return reference.block if reference and not splats(inner) else _deciding_block(inner)
@@ -75,4 +75,4 @@ def _idiom_note(verdict: Verdict) -> str:
     if verdict.reason or form is None:
         return f"splat-ls leaves this old idiom as it is, because {verdict.reason}"
     note = f"This is an old idiom. Its modern form is {code_span(one_line(form.code))}"
-    return f"{note} ({form.remark})" if form.remark else note
+    return f"{note}, which {form.remark}" if form.remark else note

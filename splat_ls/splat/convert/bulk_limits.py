@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from splat_ls.base.markup import code_span
 from splat_ls.base.queries import ANY_EDIT
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.syntax.items import attribute_key
@@ -47,7 +48,7 @@ def bulk_limits(idiom: OldIdiom, *, writes_try: bool) -> list[Limit]:
     limits = list(_limits_of_place(idiom))
     for splat in idiom.splats:
         limits += _limits_of_index(splat, idiom.index)
-        if idiom.is_join and not is_scalar(splat):
+        if idiom.is_join and not is_surely_scalar(splat):
             limits.append(Limit(MAY_NOT_BE_STRING, warning="if it's a string"))
     if writes_try:
         limits += _limits_of_try(idiom)
@@ -61,7 +62,7 @@ def bulk_limits(idiom: OldIdiom, *, writes_try: bool) -> list[Limit]:
     return []
 
 
-def is_scalar(splat: Splat) -> bool:
+def is_surely_scalar(splat: Splat) -> bool:
     """Returns whether the elements of a splat are surely strings, numbers or bools."""
     if splat.context.value().each.type.kinds:
         return seems_scalar(splat)
@@ -79,7 +80,7 @@ def _limits_of_place(idiom: OldIdiom) -> Iterator[Limit]:
     if context.placed.attribute.value is None or context.placed.is_fragment:
         yield Limit("the code around it has a syntax error")
     if (block_type := context.placed.blocks[0].type) not in _PLACES:
-        yield Limit(f"`{block_type}` blocks are never rewritten in bulk")
+        yield Limit(f"the rule doesn't edit `{block_type}` blocks")
     # Skip an overridden block, because the new code may rely on a `count` that the override replaces.
     if (owner := context.attribute.owner) and owner.is_overridden:
         yield Limit(f"an override file changes `{owner.address}`")
@@ -120,19 +121,23 @@ def _ask_readers(attribute: AttributeContext) -> str:
     found: Iterable[NodeContext] = ()
     if address and attribute.placed.blocks[0].type == "locals":
         found = readers(attribute.module, address)
-    elif any(repetition_readers(attribute)):
+    elif repetition := next(repetition_readers(attribute), None):
         # For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
-        return "a `count` or `for_each` may depend on it"
+        return f"the `{repetition.placed.attribute.name}` of {_owner_name(repetition)} may depend on it"
     elif child := attribute.in_plan.called or attribute.child:
         found = readers(child, attribute.child_variable)
     for reader in found:
         if _is_in_failing_code(reader):
-            return "code that reads it can fail, and a rewrite could hide that"
+            return f"{_owner_name(reader)} reads it and can fail, which a rewrite could hide"
         if _is_in_typed_use(reader):
-            return "code that reads it may need its type in the plan"
+            return f"{_owner_name(reader)} reads it, and may need its type in the plan"
         if reason := _why_readers_object(reader.attribute):
             return reason
     return ""
+
+
+def _owner_name(reader: NodeContext) -> str:
+    return code_span(owner_address(reader.placed) or reader.placed.blocks[0].type)
 
 
 def _is_in_failing_code(context: NodeContext) -> bool:
@@ -219,14 +224,14 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     schema = schema_of(context.module, block.block)
     name = step_name(splat.site.each_steps[0])
     if schema.has_schema and name not in (schema.known_attributes or ()):
-        yield Limit(f"the block may have no `{name}`, so an index could be invalid", warning="can fail `validate`")
+        yield Limit(f"an index would fail `validate` if the block has no `{name}`", warning="can fail `validate`")
 
 
 def _limits_of_try(idiom: OldIdiom) -> Iterator[Limit]:
     # Only allow one name, because `try(x[0].tags.Name, "")` would hide a missing tag.
     if any(len(splat.site.each_steps) > 1 for splat in idiom.splats):
-        yield Limit("`try` would hide it if a nested attribute is missing", warning="hides a missing attribute")
-    if not all(map(is_scalar, idiom.splats)):
+        yield Limit("`try` would hide a missing nested attribute", warning="hides a missing attribute")
+    if not all(map(is_surely_scalar, idiom.splats)):
         yield Limit(MAY_BE_COLLECTION)
     # `coalescelist` makes its result sensitive if any argument is, but `try` doesn't.
     # For example, `coalescelist(x[*].id, [var.token])[0]` is sensitive even if `x` is on.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from splat_ls.base.record import Record
+from splat_ls.base.record import Record, replace
 from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import (
     Binary,
@@ -23,13 +23,14 @@ from splat_ls.hcl.syntax.nodes import (
     Traversal,
     unwrap,
 )
-from splat_ls.hcl.syntax.unparse import equivalent_steps, keeps_comments
+from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import failure_sites
 from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
-from splat_ls.splat.convert.bulk_limits import Limit, bulk_limits, is_resource_argument, is_scalar
-from splat_ls.splat.convert.conversion import Conversion, rewrite
+from splat_ls.lint.messages.phrases import as_clause
+from splat_ls.splat.convert.bulk_limits import bulk_limits, is_resource_argument, is_surely_scalar
+from splat_ls.splat.convert.conversion import Conversion, Refusal, rewrite
 from splat_ls.splat.convert.old_idiom import OldIdiom, old_idiom, why_no_rewrite
 from splat_ls.terraform.module.required_version import lacks_one_function, lacks_try_function
 from splat_ls.terraform.module.values import instance_value
@@ -54,12 +55,8 @@ class Verdict(Record):
     """The modern form. None if no new code surely has the same value. With a `reason`, only the menu offers it."""
     reason: str | None = None
     """A clause that says why the idiom stays, such as "the index may wrap around"."""
-
-    @property
-    def bulk_fix(self) -> Fix | None:
-        """The fix that `fix --unsafe` applies. None if the idiom stays."""
-        fix = rewrite(self.idiom.context, self.form) if self.form and not self.reason else None
-        return fix if isinstance(fix, Fix) else None
+    fix: Fix | None = None
+    """The fix that `fix --unsafe` applies. None if there's a `reason`."""
 
     @property
     def writes_try(self) -> bool:
@@ -80,7 +77,7 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
     if idiom is None or context.attribute.takes_addresses:
         return None
     if _has_mistake(context):
-        return Verdict(idiom, reason="it has a mistake that needs a repair first")
+        return Verdict(idiom, reason="it has a mistake to fix first")
     if reason := why_no_rewrite(idiom):
         return Verdict(idiom, reason=reason)
     writes_try = _needs_try(idiom)
@@ -89,12 +86,21 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
 
     reads = [f"{splat.source_code}[{idiom.index}]{splat.each_code}" for splat in idiom.splats]
     code = f"try({', '.join(filter(None, (*reads, idiom.fallback_code)))})" if writes_try else reads[0]
-    limits = bulk_limits(idiom, writes_try=writes_try) or list(_limits_of_edit(context, code))
+    limits = bulk_limits(idiom, writes_try=writes_try)
     warnings = [limit.warning for limit in limits if limit.warning]
     if writes_try:
         warnings.append(TRY_WARNING)
     form = Conversion(code, remark="; ".join(dict.fromkeys(warnings)), needs_warning=bool(limits))
-    return Verdict(idiom, form, reason=limits[0].reason if limits else None)
+    if limits:
+        return Verdict(idiom, form, reason=limits[0].reason)
+    fix = rewrite(context, form)
+    if isinstance(fix, Refusal):
+        return Verdict(idiom, form, reason=as_clause(fix.reason))
+    # Skip an idiom in the fallback of another idiom, because the outer rewrite moves that fallback into `try`.
+    outer_verdicts = (modern_idiom(context.attribute.context_of(parent)) for parent in context.parents)
+    if any(verdict and verdict.fix for verdict in outer_verdicts):
+        return Verdict(idiom, replace(form, needs_warning=True), reason="it's the fallback of another idiom")
+    return Verdict(idiom, form, fix=fix)
 
 
 def modern_idioms(attribute: AttributeContext) -> Iterator[Verdict]:
@@ -112,15 +118,6 @@ def _has_mistake(context: NodeContext) -> bool:
             return True
     undeclared = undeclared_references(context.placed, context.module)
     return any(context.span().contains(name.span(1)) for name in undeclared)
-
-
-def _limits_of_edit(idiom: NodeContext, code: str) -> Iterator[Limit]:
-    if not keeps_comments(idiom.text, code):
-        yield Limit("a rewrite would lose the comment inside it")
-    # Skip an idiom in the fallback of another idiom, because the outer rewrite moves that fallback into `try`.
-    outer_verdicts = (modern_idiom(idiom.attribute.context_of(parent)) for parent in idiom.parents)
-    if any(verdict and not verdict.reason for verdict in outer_verdicts):
-        yield Limit("it's the fallback of another idiom")
 
 
 def _needs_try(idiom: OldIdiom) -> bool:
@@ -148,7 +145,7 @@ def _empty_string_as_one(idiom: OldIdiom) -> Iterator[Conversion]:
         yield Conversion(
             f"one({splat.source_code}[*]{splat.each_code})",
             remark='gives null instead of ""',
-            may_add_sensitivity=not is_scalar(splat),
+            may_add_sensitivity=not is_surely_scalar(splat),
         )
 
 

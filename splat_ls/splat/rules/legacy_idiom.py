@@ -16,8 +16,8 @@ class LegacyIdiom(ExpressionRule):
 
         join("", aws_vpc.main[*].id)    # use `try(aws_vpc.main[0].id, "")`
 
-    This rule is off by default. Once you turn it on, `fix --unsafe` rewrites the idioms. Read the guide
-    [Modernizing a module](modernizing.md) first.
+    This rule is off by default. Once you turn it on, `fix --unsafe` rewrites the idioms. Read
+    [the manual's guide](modernizing.md) first.
     """
 
     code = "legacy-idiom"
@@ -57,6 +57,6 @@ locals {
 
     def check(self, attribute: AttributeContext) -> Iterator[Violation]:
         for verdict in modern_idioms(attribute):
-            if fix := verdict.bulk_fix:
+            if fix := verdict.fix:
                 message = f"{code_span(verdict.idiom.outline)} is an old idiom"
                 yield Violation(verdict.idiom.context, message, fixes=[as_unsafe(replace(fix, needs_validation=False))])

@@ -50,7 +50,7 @@ def test_the_count_has_its_own_paragraph_below_the_sentence(tmp_path):
 
 def test_try_around_an_instance_is_explained(tmp_path):
     assert hover(tmp_path, '$0try(aws_vpc.a[0].id, "")') == [
-        "The first argument, or a fallback if that fails, as it does when the instance doesn't exist",
+        "The first argument, or the fallback if the instance doesn't exist or reading it fails",
         COUNT_OF_A,
     ]
 
@@ -120,7 +120,8 @@ def test_an_overridden_count_is_not_quoted(tmp_path, override):
 
 
 MODERN = (
-    'This is an old idiom. Its modern form is `try(aws_vpc.a[0].id, "")` (may make other values unknown until apply)'
+    'This is an old idiom. Its modern form is `try(aws_vpc.a[0].id, "")`, '
+    "which may make other values unknown until apply"
 )
 
 
