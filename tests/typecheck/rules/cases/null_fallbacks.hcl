@@ -197,6 +197,12 @@ locals { a = "a/${try(one(terraform_data.off[*].id), one(terraform_data.second[*
 #>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
 #>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns null, not its fallback
 
+resource "terraform_data" "last" { count = var.off ? 0 : 1 }
+locals { a = "a/${try(one(terraform_data.off[*].id), terraform_data.last[0].id)}" }
+#>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
+#>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning splat-in-try: If `terraform_data.off` has no instance, `try` returns null, not its fallback
+#> manual: Use `terraform_data.off[0].id`
+
 resource "terraform_data" "several" { count = var.off ? 3 : 0 }
 locals { a = "a/${try(one(terraform_data.several[*].id), "none")}" }
 #>                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `try(…)` is null
