@@ -264,3 +264,9 @@ locals {
   name = try(local.name)
   a    = var.apps[local.name].hosts[*]
 }
+
+### A filter doesn't protect the splat inside it
+variable "places" { type = map(object({ on = optional(bool, true), hosts = optional(list(object({ name = string }))) })) }
+locals { a = [for name, place in var.places : name if place.on ? contains(place.hosts[*].name, "a") : false] }
+#>                                                                        ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `place.hosts` is null
+#> unsafe: Use `coalesce(place.hosts, [])[*].name`
