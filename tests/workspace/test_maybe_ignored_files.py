@@ -62,6 +62,11 @@ def test_fix_does_not_claim_that_there_is_nothing_to_fix(splat_ls):
     assert splat_ls("fix").out == "Nothing was fixed.\n"
 
 
+def test_check_only_counts_what_fix_would_edit(splat_ls):
+    splat_ls.write(dict.fromkeys(FILES, OLD))
+    assert splat_ls("check").out.endswith("3 findings in 3 files. 1 can be fixed with `splat-ls fix`.\n")
+
+
 def test_fix_edits_a_committed_file_if_the_index_can_be_read(splat_ls, monkeypatch):
     Path(".git").unlink()
     splat_ls.write(dict.fromkeys(FILES, OLD))
