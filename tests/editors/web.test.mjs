@@ -267,11 +267,12 @@ moved {
 
 test("a click converts the old idioms, and one Undo restores them", async (context) => {
   const own = await openOwnPage(context, linkTo(IDIOMS));
-  await own.locator("#all", { hasText: "1 finding" }).waitFor();
+  await own.locator("#all", { hasText: "3 findings" }).waitFor();
   await splat(own, "join(").first().click();
-  await own.locator("#here button", { hasText: "main[0].id" }).waitFor(); // The page opens on the other idiom's menu.
+  await own.locator("#here p", { hasText: "aws_vpc.main has count = var.on ? 1 : 0" }).waitFor();
+  await own.locator("#here button", { hasText: "main[0].id" }).waitFor();
   const [first, second] = await own.locator("#here button").allInnerTexts();
-  assert.match(first, /^Convert to try\(aws_vpc.main\[0\].id, ""\)/);
+  assert.match(first, /^try\(aws_vpc.main\[0\].id, ""\)/);
   assert.match(second, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
   await buttonOf(own, "Convert old idioms in this file (may make other values unknown until apply)").click();
   await waitForText(own, CONVERTED);

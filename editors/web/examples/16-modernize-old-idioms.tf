@@ -1,4 +1,4 @@
-# Old code builds a whole list just to read one instance. Click `join` or `element`.
+# Old code builds a whole list just to read one instance.
 
 variable "create_vpc" {
   type    = bool
