@@ -150,6 +150,7 @@ def test_what_stays(splat_ls, code):
         ("locals { a = [%s] }\n" + OUTPUT % "[for id in local.a : upper(id)]", JOIN, TRY),
         ('check "x" {\n  assert {\n    condition = %s != ""\n  }\n}\n', JOIN, TRY),
         (RESOURCE % "count = 2\n  name = %s", OWN_ELEMENT, "aws_subnet.two[count.index].id"),
+        (RESOURCE % "count = 2\n  name = %s", OWN_ELEMENT.replace("t.i", "t . i"), "aws_subnet.two[count.index].id"),
         ('resource "terraform_data" "x" { input = %s }\n' + COUNTED % "length(terraform_data.x.id)", JOIN, TRY),
         ('terraform { required_version = "~> 0.12.6" }\n' + OUTPUT, JOIN, TRY),
     ],

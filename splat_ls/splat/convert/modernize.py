@@ -59,15 +59,11 @@ class Verdict(Record):
     """The fix that `fix --unsafe` applies. None if there's a `reason`."""
 
     @property
-    def writes_try(self) -> bool:
-        return self.form is not None and _needs_try(self.idiom)
-
-    @property
     def menu(self) -> Iterator[Conversion]:
         """The conversions that the author can choose from, best first."""
         if self.form:
             yield self.form
-        if self.writes_try:
+        if self.form and _needs_try(self.idiom):
             yield from _empty_string_as_one(self.idiom)
 
 

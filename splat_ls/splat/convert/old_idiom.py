@@ -27,7 +27,7 @@ from splat_ls.lint.heuristics.instance_keys import has_same_count, own_repetitio
 from splat_ls.lint.heuristics.switches import names_switch, size_while_on
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.references import canonical, number_of, whole_block
+from splat_ls.terraform.semantic.references import canonical, exact_address, number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
 from splat_ls.terraform.semantic.splats import Splat, splats
 
@@ -66,7 +66,8 @@ def old_idiom(context: NodeContext) -> OldIdiom | None:
     """Returns the idiom at a node, whether or not it can be rewritten. None for other nodes."""
     match context.node:
         case Call(name="element", arguments=(list_, position), expand=False):
-            return _one_element(context, list_, index=context.one_line_of(unwrap(position)))
+            position = unwrap(position)
+            return _one_element(context, list_, index=exact_address(position) or context.one_line_of(position))
         case Traversal(source=list_, steps=(step,)) if number_of(step) == 0 and isinstance(unwrap(list_), Call):
             return _one_element(context, list_, index="0")
         case Call(name="join", arguments=(glue, list_), expand=False) if found := _splats_of(context, [list_]):
