@@ -67,6 +67,13 @@ def test_check_only_counts_what_fix_would_edit(splat_ls):
     assert splat_ls("check").out.endswith("3 findings in 3 files. 1 can be fixed with `splat-ls fix`.\n")
 
 
+def test_such_a_file_is_not_edited_through_a_link(splat_ls):
+    splat_ls.write({"generated/main.tf": OLD, "net/other.tf": ""})
+    Path("net/link.tf").symlink_to(Path("../generated/main.tf"))
+    assert splat_ls("fix").status == 0
+    assert splat_ls.read("generated/main.tf") == OLD
+
+
 def test_fix_edits_a_committed_file_if_the_index_can_be_read(splat_ls, monkeypatch):
     Path(".git").unlink()
     splat_ls.write(dict.fromkeys(FILES, OLD))
