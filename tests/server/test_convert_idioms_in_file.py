@@ -21,7 +21,7 @@ locals {
 }
 """
 TITLE = "Convert old idioms in this file"
-WITH_WARNING = f"{TITLE} (may make other values unknown until apply)"
+WITH_WARNING = f"{TITLE} (`try` hides the type until apply)"
 RULE_ON = {"rules": {"legacy-idiom": "warning"}}
 
 

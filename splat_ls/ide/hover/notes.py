@@ -75,4 +75,4 @@ def _idiom_note(verdict: Verdict) -> str:
     if verdict.reason or form is None:
         return f"splat-ls leaves this old idiom as it is, because {verdict.reason}"
     note = f"This is an old idiom. Its modern form is {code_span(one_line(form.code))}"
-    return f"{note}, which {form.remark}" if form.remark else note
+    return f"{note}, but {form.remark}" if form.remark else note

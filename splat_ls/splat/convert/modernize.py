@@ -40,7 +40,7 @@ from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.undeclared import undeclared_references
 
-TRY_WARNING: Final = "may make other values unknown until apply"
+TRY_WARNING: Final = "`try` hides the type until apply"
 """`try` forgets all that a plan knows of an unknown value.
 
 For example, a plan knows that `join("", x[*].id) != null`, but not that `try(x[0].id, "") != null`.

@@ -19,7 +19,7 @@ resource "other_thing" "a" { count = var.on ? 1 : 0 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
 CALL = 'module "m" {\n  source = "./%s"\n  id     = %%s\n}\n'
 JOIN = '$0join("", aws_vpc.a[*].id)'
-UNKNOWN = "may make other values unknown until apply"
+UNKNOWN = "`try` hides the type until apply"
 TRY = f'Convert to `try(aws_vpc.a[0].id, "")` ({UNKNOWN})'
 ONE = 'Convert to `one(aws_vpc.a[*].id)` (gives null instead of "")'
 
@@ -117,7 +117,7 @@ def test_a_resource_that_only_exists_with_the_block_needs_no_fallback_or_label()
         (OUTPUT % "$0element(aws_vpc.a[*].added_next_year, 0)", "`aws_vpc.a[0].added_next_year` (can fail `validate`)"),
         (
             OUTPUT % 'upper($0join("", other_thing.a[*].owner.id))',
-            f'`try(other_thing.a[0].owner.id, "")` (if it\'s a string; hides a missing attribute; {UNKNOWN})',
+            f'`try(…[0].owner.id, "")` (if it\'s a string; hides a missing attribute; {UNKNOWN})',
         ),
     ],
 )
