@@ -58,7 +58,7 @@ def reason(splat_ls, text, files=None):
         ('join("", aws_subnet.many[*].id)', "`join` may get more than one element"),
         ('join("", aws_vpc.a[*].enable_dns_support)', "The value may not be a string, and `join` turns it into one"),
         ('join("", terraform_data.account[*].output.id)', "The value may not be a string, and `join` turns it into"),
-        ('join("", aws_vpc.a[*]["id"])', "An index, a key in brackets or a second `*` follows the `*`"),
+        ('join("", aws_vpc.a[*]["id"])', "The splat also has an index, a key in brackets or a second star"),
         ('join("", aws_vpc.a[*].tags.Name)', "`try` would hide a missing nested attribute"),
         ('join("", /* Only one. */ aws_vpc.a[*].id)', "A comment would be lost"),
         ("concat(aws_vpc.a[*].id, [<<-END\n  a\n  END\n])[0]", "The result wouldn't parse"),

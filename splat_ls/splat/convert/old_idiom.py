@@ -82,7 +82,7 @@ def old_idiom(context: NodeContext) -> OldIdiom | None:
 def why_no_rewrite(idiom: OldIdiom) -> str | None:
     """Returns why an index could give another value than `idiom`. None if the value stays the same."""
     if idiom.index not in ("0", "count.index"):
-        return "the index isn't 0 or `count.index`, so splat-ls can't rule out that it wraps around"
+        return "the index isn't 0 or `count.index`, and `element` can wrap around"
     if idiom.index == "count.index" and idiom.combiner:
         return f"`count.index` picks from the result of `{idiom.combiner.name}`, not from one splat"
     if idiom.index == "count.index" and not _has_same_size(idiom.splats[0]):
@@ -161,7 +161,7 @@ def _why_not_indexable(splat: Splat) -> str | None:
     # Only attributes may follow the star, because an index can fail for some of the elements.
     # For example, `x[*].ips[0]` fails if any element has no IP, but `x[0].ips[0]` only reads the first element.
     if splat.site.rest or not all(isinstance(step, AttributeStep) for step in splat.site.each_steps):
-        return "an index, a key in brackets or a second `*` follows the `*`"
+        return "the splat also has an index, a key in brackets or a second star"
     # Require a list, because a set or a single value has no index.
     if splat.source_value.type.kind not in (Kind.LIST, Kind.TUPLE):
         block = whole_block(splat.context, splat.site.source)
