@@ -121,6 +121,19 @@ def test_fix_all_in_workspace_only_edits_such_a_file_if_it_is_open(tmp_path, has
     assert any("Skipped the closed files that match .gitignore" in message for message in editor.messages)
 
 
+@pytest.mark.parametrize("link", ["app/link.tf", "net/link.tf"])
+def test_fix_all_in_workspace_does_not_edit_such_a_file_through_a_link(tmp_path, link):
+    write(tmp_path, {"main.tf": OLD, "generated/main.tf": OLD, "app/other.tf": "", "net/other.tf": ""})
+    (tmp_path / link).symlink_to(Path("../generated/main.tf"))
+
+    async def run():
+        editor = Editor(tmp_path)
+        await editor.run("splat-ls.fixAllInWorkspace")
+        return editor
+
+    assert edited_files(tmp_path, *asyncio.run(run()).edits) == ["main.tf"]
+
+
 @pytest.mark.parametrize("trigger", [1, AUTOMATIC])
 def test_updating_references_leaves_such_a_file_to_the_author(tmp_path, trigger):
     write(tmp_path, {".gitignore": "local.tf\n", "local.tf": IPS, "outputs.tf": IDS})
