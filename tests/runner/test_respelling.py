@@ -82,6 +82,7 @@ def test_findings_survive(rule, way):
     text = respelled(files["main.tf"], way, random.Random(SEED))
     if rule.code == "legacy-idiom" and way is comments:
         # An idiom with a comment inside is no finding, because it stays. `fix` lists that idiom with its reason.
-        assert counted(rule, text) <= counted(rule, files["main.tf"])
+        untouched = [line for line in files["main.tf"].split("\n") if "# legacy-idiom:" in line and line in text]
+        assert counted(rule, text).total() == len(untouched), text
         return
     assert counted(rule, text) == counted(rule, files["main.tf"]), text

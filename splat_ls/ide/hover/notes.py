@@ -54,7 +54,7 @@ def _deciding_block(context: NodeContext) -> Declaration | None:
 
 def _count_note(context: NodeContext, block: Declaration) -> str | None:
     """Quotes the `count` or `enabled` of a block. None if that argument is constant, or may spell out a secret."""
-    # Skip an overridden block, because the argument that counts may be in another file, or in JSON.
+    # Quote no overridden block or local, because the override may be in JSON, which has no code to quote.
     if block.repetition not in (Repetition.COUNT, Repetition.ENABLED) or block.is_overridden:
         return None
     name = block.repetition.value

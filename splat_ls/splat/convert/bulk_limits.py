@@ -52,7 +52,7 @@ def bulk_limits(idiom: OldIdiom, *, writes_try: bool) -> list[Limit]:
             limits.append(Limit(MAY_NOT_BE_STRING, warning="if it's a string"))
     if writes_try:
         limits += _limits_of_try(idiom)
-    # Skip the remaining tests once the idiom stays, because they're slow, and add no warning.
+    # Skip the remaining tests once the idiom stays, because those tests are slow and add no warning.
     if limits:
         return limits
     for environment in context.module.environments.values():
@@ -77,6 +77,7 @@ def _limits_of_place(idiom: OldIdiom) -> Iterator[Limit]:
     context = idiom.context
     if sign_of_old_module(context.module):
         yield Limit("the module may be for Terraform 0.11", warning="needs Terraform 0.12")
+    # Skip broken or pasted code, because its meaning is only a guess.
     if context.placed.attribute.value is None or context.placed.is_fragment:
         yield Limit("the code around it has a syntax error")
     if (block_type := context.placed.blocks[0].type) not in _PLACES:
@@ -102,19 +103,20 @@ def _why_not_in_environment(idiom: NodeContext, *, writes_try: bool) -> str | No
         return "the code around it can fail, and a rewrite could hide that"
     if writes_try and _is_in_typed_use(idiom):
         return "the code around it needs its type, which `try` would hide from the plan"
-    return _why_readers_object(idiom.attribute)
+    return _why_readers_may_notice(idiom.attribute)
 
 
-def _why_readers_object(attribute: AttributeContext) -> str:
+def _why_readers_may_notice(attribute: AttributeContext) -> str:
     """Returns why code that reads an attribute could notice a rewrite, or "" if no code could."""
     # Cache the answer, because hundreds of idioms can share hundreds of readers.
-    key = _why_readers_object, attribute_key(attribute.placed)
-    reason = attribute.module.cached(key, lambda: _ask_readers(AttributeContext(attribute.module, attribute.placed)))
+    key = _why_readers_may_notice, attribute_key(attribute.placed)
+    module = attribute.module
+    reason = module.cached(key, lambda: _follow_readers(AttributeContext(module, attribute.placed)))
     return "the code that reads it may have a cycle" if reason is None else reason
 
 
-def _ask_readers(attribute: AttributeContext) -> str:
-    """Follows the value of an attribute through locals and called modules."""
+def _follow_readers(attribute: AttributeContext) -> str:
+    """Computes `_why_readers_may_notice`, by following the attribute's value through locals and called modules."""
     address = owner_address(attribute.placed)
     # Depend on the attribute's own block, so that an edit of that block frees the cached answer.
     attribute.module.record(address or ANY_EDIT)
@@ -122,6 +124,7 @@ def _ask_readers(attribute: AttributeContext) -> str:
     if address and attribute.placed.blocks[0].type == "locals":
         found = readers(attribute.module, address)
     elif repetition := next(repetition_readers(attribute), None):
+        # Keep an idiom that decides a block's instances, because a plan must know those instances.
         # For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
         return f"the `{repetition.placed.attribute.name}` of {_owner_name(repetition)} may depend on it"
     elif child := attribute.in_plan.called or attribute.child:
@@ -131,7 +134,7 @@ def _ask_readers(attribute: AttributeContext) -> str:
             return f"{_owner_name(reader)} reads it and can fail, which a rewrite could hide"
         if _is_in_typed_use(reader):
             return f"{_owner_name(reader)} reads it, and may need its type in the plan"
-        if reason := _why_readers_object(reader.attribute):
+        if reason := _why_readers_may_notice(reader.attribute):
             return reason
     return ""
 

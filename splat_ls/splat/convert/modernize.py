@@ -81,7 +81,8 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
         return Verdict(idiom, reason="`required_version` only allows versions without `try`")
 
     reads = [f"{splat.source_code}[{idiom.index}]{splat.each_code}" for splat in idiom.splats]
-    code = f"try({', '.join(filter(None, (*reads, idiom.fallback_code)))})" if writes_try else reads[0]
+    arguments = ", ".join(filter(None, (*reads, idiom.fallback_code)))
+    code = f"try({arguments})" if writes_try else reads[0]
     limits = bulk_limits(idiom, writes_try=writes_try)
     warnings = [limit.warning for limit in limits if limit.warning]
     if writes_try:

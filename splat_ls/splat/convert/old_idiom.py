@@ -115,9 +115,10 @@ def _one_element(context: NodeContext, list_: Expression, index: str) -> OldIdio
         return OldIdiom(context, f"element(…, {index})", found, index=index)
     match call := unwrap(list_):
         case Call(name="concat" | "coalescelist", arguments=(first, *_, last), expand=False):
-            found = _splats_of(context, call.arguments) if _splats_of(context, [first]) else []
-            outline = f"element({call.name}(…), {index})" if isinstance(context.node, Call) else f"{call.name}(…)[0]"
-            if found:
+            if _splats_of(context, [first]):
+                found = _splats_of(context, call.arguments)
+                is_element = isinstance(context.node, Call)
+                outline = f"element({call.name}(…), {index})" if is_element else f"{call.name}(…)[0]"
                 return OldIdiom(context, outline, found, index=index, combiner=call, fallback=_only_item(last))
     return None
 

@@ -144,7 +144,8 @@ def _copied_from(context: NodeContext, path: list[object]) -> Iterator[tuple[Nod
             yield context.inside(owner), [step_name(last), *path]
             # Don't follow the index of a collection that a loop variable names, because that name may be shadowed.
             # For example, two loops can each have their own `group.sites`.
-            if isinstance(last, IndexStep) and not any(binding_iteration(context.inside(n)) for n in walk(owner)):
+            has_loop_variable = any(binding_iteration(context.inside(part)) for part in walk(owner))
+            if isinstance(last, IndexStep) and not has_loop_variable:
                 yield context.inside(last.key), [resolved_path(context.module, owner), *path]
         case (For(key=kept), ["<key>", *rest]) | (For(body=kept, grouping=False), [_, *rest]) if kept:
             yield context.inside(kept), rest  # In brackets, `key` is None: the keys are new positions.
