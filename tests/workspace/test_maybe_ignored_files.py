@@ -67,11 +67,25 @@ def test_check_only_counts_what_fix_would_edit(splat_ls):
     assert splat_ls("check").out.endswith("3 findings in 3 files. 1 can be fixed with `splat-ls fix`.\n")
 
 
-def test_such_a_file_is_not_edited_through_a_link(splat_ls):
-    splat_ls.write({"generated/main.tf": OLD, "net/other.tf": ""})
+@pytest.mark.parametrize(
+    ("command", "is_edited"), [("fix", False), ("fix alias", False), ("fix . generated/main.tf", True)]
+)
+def test_a_link_is_treated_like_its_target(splat_ls, command, is_edited):
+    splat_ls.write({"generated/main.tf": OLD, "generated/other.tf": "", "net/other.tf": ""})
     Path("net/link.tf").symlink_to(Path("../generated/main.tf"))
-    assert splat_ls("fix").status == 0
-    assert splat_ls.read("generated/main.tf") == OLD
+    Path("alias").symlink_to(splat_ls.folder, target_is_directory=True)
+    ran = splat_ls(command)
+    assert (splat_ls.read("generated/main.tf") != OLD) is is_edited
+    assert ("2 other files" in ran.err) is not is_edited
+
+
+@pytest.mark.parametrize(("version", "is_edited"), [(">= 1.0", True), ("< 0.12", False)])
+def test_the_module_of_a_link_that_may_be_ignored_still_has_to_allow_a_fix(splat_ls, version, is_edited):
+    versions = f'terraform {{ required_version = "{version}" }}\n'
+    splat_ls.write({"app/main.tf": OLD, "app/other.tf": "", "generated/versions.tf": versions})
+    Path("generated/link.tf").symlink_to(Path("../app/main.tf"))
+    splat_ls("fix")
+    assert (splat_ls.read("app/main.tf") != OLD) is is_edited
 
 
 def test_fix_edits_a_committed_file_if_the_index_can_be_read(splat_ls, monkeypatch):
@@ -132,6 +146,18 @@ def test_fix_all_in_workspace_does_not_edit_such_a_file_through_a_link(tmp_path,
         return editor
 
     assert edited_files(tmp_path, *asyncio.run(run()).edits) == ["main.tf"]
+
+
+def test_fix_all_in_workspace_edits_a_file_if_only_a_link_to_it_may_be_ignored(tmp_path):
+    write(tmp_path, {"app/main.tf": OLD, "generated/other.tf": ""})
+    (tmp_path / "generated/link.tf").symlink_to(Path("../app/main.tf"))
+
+    async def run():
+        editor = Editor(tmp_path)
+        await editor.run("splat-ls.fixAllInWorkspace")
+        return editor
+
+    assert len(edited_files(tmp_path, *asyncio.run(run()).edits)) == 1
 
 
 @pytest.mark.parametrize("trigger", [1, AUTOMATIC])
