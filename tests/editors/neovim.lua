@@ -73,7 +73,7 @@ passes("the menu on an old idiom", function()
   return titles ~= nil
     and vim.startswith(titles[1], 'Convert to `try(aws_vpc.main[0].id, "")`')
     and vim.startswith(titles[2], "Convert to `one(aws_vpc.main[*].id)`")
-    and titles[3] == "Convert old idioms in this file (`try` hides the type until apply)"
+    and titles[3] == "Convert old idioms in this file (a `count` that reads the result may fail)"
 end)
 passes("convert the old idioms", function() return vim.deep_equal(vim.fn.getline(1, "$"), CONVERTED) end)
 vim.api.nvim_feedkeys("u", "tx", false)

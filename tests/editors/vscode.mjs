@@ -267,7 +267,7 @@ await withWorkbench({ vsix, module: path.join(import.meta.dirname, "stages"), pi
   const [first, second, third] = await actions.allInnerTexts();
   assert.match(first, /^Convert to `try\(aws_vpc.main\[0\].id, ""\)`/);
   assert.match(second, /^Convert to `one\(aws_vpc.main\[\*\].id\)`/);
-  assert.equal(third, "Convert old idioms in this file (`try` hides the type until apply)");
+  assert.equal(third, "Convert old idioms in this file (a `count` that reads the result may fail)");
   await page.screenshot({ path: path.join(pictures, "idioms-menu.png"), animations: "disabled" });
   step("the menu on an old idiom");
 

@@ -274,7 +274,7 @@ test("a click converts the old idioms, and one Undo restores them", async (conte
   const [first, second] = await own.locator("#here button").allInnerTexts();
   assert.match(first, /^try\(aws_vpc.main\[0\].id, ""\)/);
   assert.match(second, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
-  await buttonOf(own, "Convert old idioms in this file (try hides the type until apply)").click();
+  await buttonOf(own, "Convert old idioms in this file (a count that reads the result may fail)").click();
   await waitForText(own, CONVERTED);
   await buttonOf(own, "Undo").click();
   await waitForText(own, IDIOMS);

@@ -102,7 +102,7 @@ ALWAYS_TRIED = [
 LABELS = {
     "waits for less of a module": "only waits for that output",
     "waits for fewer instances": "only waits for that instance",
-    "may be null in the plan": "`try` hides the type until apply",
+    "may be null in the plan": "a `count` that reads the result may fail",
     "is more sensitive": "makes the result sensitive",
 }
 """The words in a title that excuse a change."""

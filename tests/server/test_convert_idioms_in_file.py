@@ -21,7 +21,7 @@ locals {
 }
 """
 TITLE = "Convert old idioms in this file"
-WITH_WARNING = f"{TITLE} (`try` hides the type until apply)"
+WITH_WARNING = f"{TITLE} (a `count` that reads the result may fail)"
 RULE_ON = {"rules": {"legacy-idiom": "warning"}}
 
 

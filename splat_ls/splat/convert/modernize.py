@@ -7,7 +7,6 @@ The rule `legacy-idiom`, the list after `fix`, the hover and the menu only show 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final
 
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.evaluate.evaluate import apply_steps
@@ -26,7 +25,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import failure_sites
-from splat_ls.lint.fixes.fix import Fix
+from splat_ls.lint.fixes.fix import Effect, Fix
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
 from splat_ls.lint.messages.phrases import as_clause
 from splat_ls.splat.convert.bulk_limits import bulk_limits, is_resource_argument, is_surely_scalar
@@ -39,12 +38,6 @@ from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.undeclared import undeclared_references
-
-TRY_WARNING: Final = "`try` hides the type until apply"
-"""`try` forgets all that a plan knows of an unknown value.
-
-For example, a plan knows that `join("", x[*].id) != null`, but not that `try(x[0].id, "") != null`.
-"""
 
 
 class Verdict(Record):
@@ -86,7 +79,7 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
     limits = bulk_limits(idiom, writes_try=writes_try)
     warnings = [limit.warning for limit in limits if limit.warning]
     if writes_try:
-        warnings.append(TRY_WARNING)
+        warnings.append(str(Effect.ADDS_TRY))
     form = Conversion(code, remark="; ".join(dict.fromkeys(warnings)), needs_warning=bool(limits))
     if limits:
         return Verdict(idiom, form, reason=limits[0].reason)
@@ -97,7 +90,7 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
     outer_verdicts = (modern_idiom(context.attribute.context_of(parent)) for parent in context.parents)
     if any(verdict and verdict.fix for verdict in outer_verdicts):
         return Verdict(idiom, replace(form, needs_warning=True), reason="it's the fallback of another idiom")
-    return Verdict(idiom, form, fix=fix)
+    return Verdict(idiom, form, fix=replace(fix, remark=Effect.ADDS_TRY) if writes_try else fix)
 
 
 def modern_idioms(attribute: AttributeContext) -> Iterator[Verdict]:

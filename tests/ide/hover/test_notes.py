@@ -119,7 +119,9 @@ def test_an_overridden_count_is_not_quoted(tmp_path, override):
     assert counts(hover(tmp_path, "aws_eip.a[$0*].id", files)) == []
 
 
-MODERN = 'This is an old idiom. Its modern form is `try(aws_vpc.a[0].id, "")`, but `try` hides the type until apply'
+MODERN = (
+    'This is an old idiom. Its modern form is `try(aws_vpc.a[0].id, "")`, but a `count` that reads the result may fail'
+)
 
 
 @pytest.mark.parametrize(

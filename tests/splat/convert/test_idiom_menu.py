@@ -19,7 +19,7 @@ resource "other_thing" "a" { count = var.on ? 1 : 0 }
 OUTPUT = 'output "x" {\n  value = %s\n}\n'
 CALL = 'module "m" {\n  source = "./%s"\n  id     = %%s\n}\n'
 JOIN = '$0join("", aws_vpc.a[*].id)'
-UNKNOWN = "`try` hides the type until apply"
+UNKNOWN = "a `count` that reads the result may fail"
 TRY = f'Convert to `try(aws_vpc.a[0].id, "")` ({UNKNOWN})'
 ONE = 'Convert to `one(aws_vpc.a[*].id)` (gives null instead of "")'
 
@@ -73,7 +73,7 @@ def test_one_is_not_offered_where_null_would_fail_or_change_a_test(text):
         ),
         (
             '$0concat(aws_vpc.two[*].id, [""])[0]',
-            [f'`try(aws_vpc.two[0].id, "")` ({UNKNOWN}; only waits for that instance)'],
+            [f'`try(…[0].id, "")` ({UNKNOWN}; only waits for that instance)'],
         ),
         (
             '$0concat(other_thing.a[*].labels, [""])[0]',

@@ -57,7 +57,7 @@ def titles(marked):
         ("[for size in var.disks[$0*].size : size]", "Convert to a `for` expression"),
         (
             'try($0join("", terraform_data.switch[*].id), "none")',
-            'Convert to `try(terraform_data.switch[0].id, "")` (`try` hides the type until apply)',
+            'Convert to `try(terraform_data.switch[0].id, "")` (a `count` that reads the result may fail)',
         ),
         ("var.untyped[$0*].size", "Convert to a `for` expression (if it's a list)"),
         (
@@ -66,17 +66,17 @@ def titles(marked):
         ),
         (
             '$0concat(aws_subnet.two[*].id, [""])[0]',
-            (
-                'Convert to `try(aws_subnet.two[0].id, "")` '
-                "(`try` hides the type until apply; only waits for that instance)"
-            ),
+            ('Convert to `try(…[0].id, "")` (a `count` that reads the result may fail; only waits for that instance)'),
         ),
         ("$0element(aws_subnet.two[*].id, 0)", "Convert to `aws_subnet.two[0].id` (only waits for that instance)"),
         ("$0element(aws_subnet.switch[*].id, 0)", "Convert to `aws_subnet.switch[0].id`"),
         ("$0element(module.two[*].id, 0)", "Convert to `module.two[0].id` (only waits for that output)"),
         (
             '$0concat(module.two[*].id, [""])[0]',
-            ('Convert to `try(module.two[0].id, "")` (`try` hides the type until apply; only waits for that output)'),
+            (
+                'Convert to `try(module.two[0].id, "")` '
+                "(a `count` that reads the result may fail; only waits for that output)"
+            ),
         ),
         ("local.db[$0*].host", "Convert to a null check (makes the result sensitive)"),
         ("local.db.$0*.host[0]", "Convert to a null check (makes the result sensitive)"),
