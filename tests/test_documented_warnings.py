@@ -34,7 +34,7 @@ DESCRIPTIONS = {
 
 
 def documented():
-    _, table = (ROOT / "docs" / "splats.md").read_text("utf-8").split("| Warning | What to check |\n|---|---|\n")
+    _, table = (ROOT / "docs" / "warnings.md").read_text("utf-8").split("| Warning | What to check |\n|---|---|\n")
     return {warning for cell in re.findall(r"(?m)^\| (.+?) \|", table) for warning in cell.split(", ")}
 
 
