@@ -1,4 +1,7 @@
-"""Measures the command line and the language server, and prints Markdown tables. See docs/maintenance.md."""
+"""Measures the command line and the language server, and prints Markdown tables.
+
+See docs/contributing/maintenance.md.
+"""
 
 from __future__ import annotations
 

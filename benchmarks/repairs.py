@@ -1,4 +1,4 @@
-"""Counts how many real mistakes splat-ls would have found. See docs/maintenance.md.
+"""Counts how many real mistakes splat-ls would have found. See docs/contributing/maintenance.md.
 
 repairs.tsv lists public commits that repair a mistake. Its descriptions, and whether `validate` passes, are
 model-labelled. A mistake is found if the changed code has a warning or error before the commit that's gone after it.

@@ -1,4 +1,5 @@
-# Publishes a tag such as v1.2.3. docs/releasing.md says how to set up each store, and what to do if a job fails.
+# Publishes a tag such as v1.2.3.
+# docs/contributing/releasing.md says how to set up each store, and what to do if a job fails.
 # A manual run is a rehearsal, even on a tag: it tests and builds, and publishes nothing.
 name: Release
 on:
