@@ -6,9 +6,8 @@ from importlib import import_module
 from pathlib import Path
 from typing import get_args, get_type_hints
 
-from splat_ls.lint.fixes.fix import FixWarning
+from splat_ls.lint.fixes.fix import Effect, FixWarning
 from splat_ls.splat.convert.conversion import Assumption, Conversion
-from splat_ls.splat.convert.modernize import TRY_WARNING
 
 ROOT = Path(__file__).parents[1]
 DESCRIPTIONS = {
@@ -97,6 +96,6 @@ def effects_of_conversions():
 
 def test_the_table_has_each_warning_and_no_other():
     warnings = {warning.value for kind in get_args(FixWarning) for warning in kind}
-    labels = {*warnings, TRY_WARNING, *remarks(), *effects_of_conversions()}
+    labels = {*warnings, Effect.ADDS_TRY.value, *remarks(), *effects_of_conversions()}
     assert documented() == labels - DESCRIPTIONS
     assert labels >= DESCRIPTIONS
