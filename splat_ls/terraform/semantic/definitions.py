@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from enum import Enum
 from itertools import islice
+from typing import TypeAlias
 
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.functions.signatures import Trait, has_trait
@@ -33,6 +35,24 @@ class Iteration(Record):
     @property
     def is_block(self) -> bool:
         return not self.source.parents
+
+
+class _Any(Enum):
+    """A step to an arbitrary part of a collection."""
+
+    ELEMENT = "any element"
+    KEY = "any key"
+
+
+class _IndexInto(Record):
+    """A step that indexes a collection with the value so far, such as the step from `k` to `var.sites[k]`."""
+
+    collection: tuple[object, ...]
+    """The collection's `resolved_path`."""
+
+
+_Path: TypeAlias = list[str | _Any | _IndexInto]
+"""The steps that lead from a value to one of its parts. A string reads the attribute of that name."""
 
 
 def iterations(context: NodeContext) -> Iterator[Iteration]:
@@ -108,53 +128,50 @@ def local_value(reference: NodeContext) -> NodeContext | None:
     return argument_context(reference.module, local, "value")
 
 
-def passed_filters(reference: NodeContext) -> Iterator[tuple[NodeContext, str, list[object]]]:
+def passed_filters(reference: NodeContext) -> Iterator[tuple[NodeContext, str, list[str]]]:
     """Yields `(condition, loop variable, attribute names)` for each `if` of a `for` that a node's value has passed.
 
     For example, `each.value.hosts` gives `(s.public, "s", ["hosts"])` in a block with
     `for_each = { for k, s in var.sites : k => s if s.public }`.
     """
-    waiting: list[tuple[NodeContext, list[object]]] = [(reference, [])]
+    waiting: list[tuple[NodeContext, _Path]] = [(reference, [])]
     for context, path in islice(waiting, 100):  # The limit ends a cycle of locals.
-        match context.consuming_loop, path:
-            case For() as loop, [None, *names] if loop.condition and all(isinstance(name, str) for name in names):
-                yield context.attribute.context_of(loop.condition), loop.value_name, names
+        loop = context.consuming_loop
+        names = [step for step in path if isinstance(step, str)]
+        if isinstance(loop, For) and loop.condition and path == [_Any.ELEMENT, *names]:
+            yield context.attribute.context_of(loop.condition), loop.value_name, names
         waiting += _copied_from(through_locals(context), path)
 
 
-def _copied_from(context: NodeContext, path: list[object]) -> Iterator[tuple[NodeContext, list[object]]]:
+def _copied_from(context: NodeContext, path: _Path) -> Iterator[tuple[NodeContext, _Path]]:
     """Follows the part of a node's value at `path` one step backward, and yields `(node, path)` for the same part.
 
-    A path lists the steps that lead from a value to one of its parts:
-
-    - A name reads that attribute, None reads any element, and `"<key>"` reads any key.
-    - The `resolved_path` of a collection indexes that collection with the value so far.
-      For example, `var.sites[k].hosts` is at the path `[resolved_path(var.sites), "hosts"]` from `k`.
+    For example, the `hosts` of `each.value` is at the path `[_Any.ELEMENT, "hosts"]` of the block's `for_each`.
     """
     iteration = binding_iteration(context)
     match context.node, path:
         case _ if iteration and context.text == iteration.element_code:
-            yield iteration.source, [None, *path]
+            yield iteration.source, [_Any.ELEMENT, *path]
         case _, [indexed, *rest] if iteration and context.text == iteration.key_code:
             # A key only stands for its element in its own collection, as in `[for k, s in var.sites : var.sites[k]]`.
-            is_own = indexed == resolved_path(context.module, iteration.source.expression)
-            yield iteration.source, [None, *rest] if is_own else ["<key>", *path]
+            is_own = indexed == _IndexInto(resolved_path(context.module, iteration.source.expression))
+            yield iteration.source, [_Any.ELEMENT, *rest] if is_own else [_Any.KEY, *path]
         case Traversal(steps=(*earlier, last)) as node, _:
             owner = prefix(node, len(earlier))
-            yield context.inside(owner), [step_name(last), *path]
+            yield context.inside(owner), [step_name(last) or _Any.ELEMENT, *path]
             # Don't follow the index of a collection that a loop variable names, because that name may be shadowed.
             # For example, two loops can each have their own `group.sites`.
             has_loop_variable = any(binding_iteration(context.inside(part)) for part in walk(owner))
             if isinstance(last, IndexStep) and not has_loop_variable:
-                yield context.inside(last.key), [resolved_path(context.module, owner), *path]
-        case (For(key=kept), ["<key>", *rest]) | (For(body=kept, grouping=False), [_, *rest]) if kept:
+                yield context.inside(last.key), [_IndexInto(resolved_path(context.module, owner)), *path]
+        case (For(key=kept), [_Any.KEY, *rest]) | (For(body=kept, grouping=False), [_, *rest]) if kept:
             yield context.inside(kept), rest  # In brackets, `key` is None: the keys are new positions.
         case Call(name="toset", arguments=(inner,), expand=False), [_, *rest]:
-            yield context.inside(inner), [None, *rest]  # The keys of a set are its elements.
+            yield context.inside(inner), [_Any.ELEMENT, *rest]  # The keys of a set are its elements.
         case Call(name=name, arguments=(inner, *others), expand=False), _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             # Don't follow a key, because functions such as `values` renumber the elements.
             # Other arguments must be empty, because their elements haven't passed the filter: `concat(x, var.more)`.
-            if path[:1] != ["<key>"] and all(is_empty_collection(context.module, other) for other in others):
+            if path[:1] != [_Any.KEY] and all(is_empty_collection(context.module, other) for other in others):
                 yield context.inside(inner), path
         case node, _ if optional := optional_collection(context.module, node):
             yield context.inside(optional.collection), path
