@@ -168,6 +168,14 @@ def _copied_from(context: NodeContext, path: _Path) -> Iterator[tuple[NodeContex
             yield context.inside(kept), rest  # In brackets, `key` is None: the keys are new positions.
         case Call(name="toset", arguments=(inner,), expand=False), [_, *rest]:
             yield context.inside(inner), [_Any.ELEMENT, *rest]  # The keys of a set are its elements.
+        case Call(name="merge", arguments=arguments, expand=False), [str(name), *_]:
+            # Follow the last argument that may have the attribute, because that argument replaces the earlier ones.
+            # For example, the `hosts` of `merge(s, { key = k })` comes from `s`.
+            for argument in reversed(arguments):
+                names = context.value(argument).possible_names
+                if names is None or name in names:
+                    yield context.inside(argument), path
+                    return
         case Call(name=name, arguments=(inner, *others), expand=False), _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             # Don't follow a key, because functions such as `values` renumber the elements.
             # Other arguments must be empty, because their elements haven't passed the filter: `concat(x, var.more)`.

@@ -270,3 +270,55 @@ variable "places" { type = map(object({ on = optional(bool, true), hosts = optio
 locals { a = [for name, place in var.places : name if place.on ? contains(place.hosts[*].name, "a") : false] }
 #>                                                                        ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `place.hosts` is null
 #> unsafe: Use `coalesce(place.hosts, [])[*].name`
+
+### A filtered element passes through `merge`
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+resource "terraform_data" "this" {
+  for_each = { for name, app in var.apps : name => merge(app, { key = name }) if app.hosts != null }
+  input    = each.value.hosts[*]
+}
+
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+locals {
+  owner  = { team = "web" }
+  hosted = [for app in var.apps : app if app.hosts != null]
+  a      = [for app in local.hosted : merge(app, local.owner, var.host).hosts[*]]
+  b      = [for app in local.hosted : merge(merge(app, { port = 80 }), {}).hosts[*]]
+  c      = [for app in local.hosted : merge({ hosts = var.null_list }, app).hosts[*]]
+}
+
+### Near misses: a later argument of `merge` may replace the filtered list
+variable "apps" { type = map(object({ hosts = optional(list(string)), spares = optional(list(string)) })) }
+resource "terraform_data" "this" {
+  for_each = { for name, app in var.apps : name => merge(app, { hosts = app.spares }) if app.hosts != null }
+  input    = each.value.hosts[*]
+#>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `each.value.hosts` is null
+#> manual: Use `coalesce(each.value.hosts, [])[*]`
+}
+
+variable "apps" { type = map(object({ hosts = optional(list(string)) })) }
+variable "forced" { type = object({ hosts = optional(list(string)) }) }
+locals {
+  hosted = [for app in var.apps : merge(app, var.forced, { port = 80 }) if app.hosts != null]
+  a      = [for app in local.hosted : app.hosts[*]]
+#>                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
+
+variable "apps" { type = map(object({ hosts = optional(list(string)) })) }
+variable "forced" { type = map(object({ hosts = optional(list(string)) })) }
+locals {
+  hosted = { for name, app in var.apps : name => app if app.hosts != null }
+  a      = merge(local.hosted, var.forced)["web"].hosts[*]
+#>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `merge(local.hosted, var.forced)…hosts` is null
+#> unsafe: Use `coalesce(merge(local.hosted, var.forced)["web"].hosts, [])[*]`
+}
+
+### Near miss: `merge` gets an element that hasn't passed the filter
+variable "apps" { type = map(object({ public = bool, hosts = optional(list(string)) })) }
+locals {
+  public = [for name, app in var.apps : merge(app, { key = name }) if app.public]
+  a      = [for app in local.public : app.hosts[*]]
+#>                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
+#> update: Use `coalesce(app.hosts, [])[*]`
+}
