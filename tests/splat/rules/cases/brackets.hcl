@@ -232,3 +232,63 @@ resource "aws_instance" "this" {
 locals { a = join(",", [var.teams[*].users, "a"]) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
 #> unsafe: Use `flatten([var.teams[*].users, "a"])`
+
+### An output has brackets around a local with a splat
+locals { ids = terraform_data.three[*].id }
+output "a" { value = [local.ids] }
+#>                   ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `local.ids` (without the brackets)
+
+locals {
+  ids  = compact(concat(terraform_data.maybe[*].id, [""]))
+  same = local.ids
+}
+output "a" { value = [local.same] }
+#>                   ^^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `local.same` (without the brackets)
+
+locals { ids = concat(["a"], terraform_data.three[*].id) }
+output "a" { value = [local.ids] }
+#>                   ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `local.ids` (without the brackets)
+
+locals { ids = var.on ? terraform_data.three[*].id : var.names }
+output "a" { value = [local.ids] }
+#>                   ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> manual: Use `local.ids` (without the brackets)
+
+### A typed output fails with brackets around a local, so no caller relies on them
+locals { ids = terraform_data.three[*].id }
+output "a" {
+  type  = list(string)
+  value = [local.ids]
+#>        ^^^^^^^^^^^ warning bracketed-splat: The brackets create a list of lists
+#> unsafe: Use `local.ids` (without the brackets)
+}
+
+### Near misses: the local in an output's brackets is no list, or has no splat
+locals {
+  joined = join(",", terraform_data.three[*].id)
+  first  = element(terraform_data.three[*].id, 0)
+  names  = concat(var.names, ["a"])
+  known  = [for name in var.names : name if contains(var.hosts[*].name, name)]
+  lists  = var.hosts[*].nics
+}
+output "a" { value = [local.joined] }
+output "b" { value = [local.first] }
+output "c" { value = [local.names] }
+output "d" { value = [local.known] }
+output "e" { value = [local.lists[0]] }
+
+### Near misses: a local with a splat is nested on purpose, or outside an output
+locals {
+  ids    = terraform_data.three[*].id
+  groups = [local.ids]
+}
+output "a" { value = flatten([local.ids]) }
+output "b" { value = [local.ids, var.names] }
+output "c" { value = { groups = [local.ids] } }
+output "d" {
+  type  = list(list(string))
+  value = [local.ids]
+}
