@@ -1,0 +1,164 @@
+"""No automatic edit rests on an overridden `count`, because other clones may lack the override file."""
+
+import pytest
+
+from splat_ls.lint.fixes.fix import Applicability
+from tests.support.findings import findings_of
+
+DECLARATIONS = """
+variable "on" { default = true }
+variable "n" { type = number }
+variable "hosts" { type = list(object({ name = string })) }
+locals {
+  size    = var.n
+  wanted  = local.size == 0 ? 0 : local.size
+  unused  = 1
+}
+resource "aws_vpc" "switch" { count = var.on ? 1 : 0 }
+resource "aws_vpc" "sized" { count = var.n }
+"""
+SETS_COUNT = {"dev_override.tf": 'resource "aws_instance" "x" { count = 1 }\n'}
+SETS_LOCAL = {"override.tf": "locals { size = 1 }\n"}
+OVERRIDES = {
+    "count": ("count = var.n", SETS_COUNT),
+    "added count": ("", SETS_COUNT),
+    "count in JSON": ("count = var.n", {"override.tf.json": '{"resource": {"aws_instance": {"x": {"count": 1}}}}'}),
+    "local": ("count = local.size", SETS_LOCAL),
+    "local in JSON": ("count = local.size", {"override.tf.json": '{"locals": {"size": 1}}'}),
+    "local behind a local": ("count = local.wanted", SETS_LOCAL),
+    "local behind JSON": (
+        "count = local.alias",
+        {**SETS_LOCAL, "alias.tf.json": '{"locals": {"alias": "${local.size}"}}'},
+    ),
+    "counted block": ("count = length(aws_vpc.sized)", {"override.tf": 'resource "aws_vpc" "sized" { count = 1 }\n'}),
+}
+"""Each value is `(the argument of x, files)`. Only the override gives `x` a single instance."""
+UNRELATED = {
+    "override.tf": """
+resource "aws_instance" "x" { ami = "ami-1" }
+resource "aws_vpc" "sized" { count = 1 }
+variable "on" { type = bool }
+locals { unused = 2 }
+"""
+}
+READER = 'resource "aws_eip" "reader" {\n  instance = %s\n}\n'
+COUNTED_READER = 'resource "aws_eip" "reader" {\n  count    = %s\n  instance = %s\n}\n'
+REPAIRS = [
+    ("aws_instance.x.id", "aws_instance.x[0].id"),
+    ("aws_instance.x[*].id", "aws_instance.x[0].id"),
+    ('"id-${aws_instance.x[*].id}"', "aws_instance.x[0].id"),
+    ("toset(aws_instance.x[*].id)[0]", "one(toset(aws_instance.x[*].id))"),
+]
+"""Each entry is `(failing code, its first fix)`, if `x` has one instance."""
+
+with_each_override = pytest.mark.parametrize(("argument", "override"), OVERRIDES.values(), ids=OVERRIDES)
+
+
+def module(text, argument, override):
+    block = f'resource "aws_instance" "x" {{ {argument} }}\n'
+    return {"declarations.tf": DECLARATIONS + block, "main.tf": text, **override}
+
+
+def fixed(splat_ls, command, files):
+    splat_ls.write(files)
+    splat_ls(command)
+    return splat_ls.read("main.tf")
+
+
+def only_finding(files):
+    ((_, finding),) = findings_of(files)
+    return finding
+
+
+@with_each_override
+def test_the_safe_fix_still_waits_for_every_instance(splat_ls, argument, override):
+    files = module(READER % "aws_instance.x.*.id[0]", argument, override)
+    assert fixed(splat_ls, "fix", files) == READER % "(aws_instance.x[*].id)[0]"
+    assert [fix.title for fix in only_finding(files).menu] == [
+        "Use `(aws_instance.x[*].id)[0]`",
+        "Use `aws_instance.x[0].id` (only waits for that instance)",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("argument", "old", "new"),
+    [
+        ("", "aws_instance.x.*.id[var.n]", "(aws_instance.x[*].id)[var.n]"),
+        ("", "local.all.*.id[0]", "(local.all[*].id)[0]"),
+        ("count = var.n", "aws_instance.x.*.id[var.n]", "aws_instance.x[var.n].id"),
+    ],
+)
+def test_a_block_only_gets_an_index_if_it_has_its_own_count(splat_ls, argument, old, new):
+    text = "locals { all = aws_instance.x }\n" + READER
+    assert fixed(splat_ls, "fix", module(text % old, argument, SETS_COUNT)) == text % new
+
+
+@with_each_override
+def test_an_index_may_still_be_meant_for_each_instance(splat_ls, argument, override):
+    text = 'output "a" { value = aws_instance.x.*.ipv6_addresses[0] }\n'
+    assert fixed(splat_ls, "fix --unsafe", module(text, argument, override)) == text
+
+
+@with_each_override
+@pytest.mark.parametrize(("code", "repair"), REPAIRS)
+def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code, repair):
+    finding = only_finding(module(READER % code, argument, override))
+    assert finding.fixes[0].replacement == repair
+    assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
+
+
+@pytest.mark.parametrize(
+    ("text", "argument", "override"),
+    [
+        # Only the override gives the reader and its source the same `count`.
+        (COUNTED_READER % ("2", "aws_instance.x.id"), "count = local.size", "locals { size = 2 }"),
+        (COUNTED_READER % ("local.size", "aws_instance.x.id"), "count = 2", "locals { size = 2 }"),
+        (COUNTED_READER % ("local.size", "var.hosts[*].name"), "", "locals { size = length(var.hosts) }"),
+        # Only the override switches the reader off along with its source.
+        (COUNTED_READER % ("local.size", "aws_vpc.switch.id"), "", "locals { size = var.on ? 2 : 0 }"),
+        # Only the override gives the source a single key.
+        (
+            READER % "aws_instance.x.id",
+            'for_each = toset(["a", "b"])',
+            'resource "aws_instance" "x" { for_each = toset(["a"]) }',
+        ),
+        # A local passes the splat on.
+        (
+            "locals { ids = aws_instance.x[*].id }\n" + READER % "toset(local.ids)[0]",
+            "count = local.size",
+            "locals { size = 1 }",
+        ),
+    ],
+)
+def test_other_evidence_from_an_override(text, argument, override):
+    finding = only_finding(module(text, argument, {"override.tf": override}))
+    assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
+
+
+def test_an_overridden_switch_keeps_its_findings():
+    override = {"override.tf": 'resource "aws_instance" "x" { count = var.on ? 1 : 0 }\n'}
+    text = 'output "a" { value = aws_instance.x[0].id }\n'
+    finding = only_finding(module(text, "count = var.n", override))
+    assert finding.code == "fails-when-off"
+    assert finding.replacement == "one(aws_instance.x[*].id)"
+    assert finding.fixes[0].applicability is Applicability.MANUAL
+
+
+@pytest.mark.parametrize("argument", ["count = 1", "count = var.on ? 1 : 0"])
+@pytest.mark.parametrize("code", ["aws_instance.x.*.id[0]", "aws_instance.x.id", '"id-${aws_instance.x[*].id}"'])
+def test_an_override_of_something_else_changes_no_fix(argument, code):
+    text = READER % code
+    plain = only_finding(module(text, argument, {}))
+    assert plain.fixes[0].applicability is not Applicability.MANUAL
+    assert only_finding(module(text, argument, UNRELATED)).menu == plain.menu
+
+
+def test_an_overridden_reader_gets_the_fixes_that_ignore_its_count(splat_ls):
+    text = COUNTED_READER % ("local.size", 'join(",", [var.hosts[*].name])')
+    assert 'join(",", var.hosts[*].name)' in fixed(splat_ls, "fix --unsafe", module(text, "", SETS_LOCAL))
+
+
+def test_the_search_for_an_override_ends_in_a_cycle(splat_ls):
+    text = "locals {\n  a = local.b\n  b = local.a\n}\n" + READER
+    files = module(text % "aws_instance.x.*.id[0]", "count = local.a ? 1 : 0", UNRELATED)
+    assert fixed(splat_ls, "fix", files) == text % "(aws_instance.x[*].id)[0]"
