@@ -1,6 +1,8 @@
 """If neither Git nor its index can be read, a file that matches `.gitignore` is checked, but not edited unasked."""
 
 import asyncio
+import json
+import subprocess
 import sys
 from pathlib import Path
 
@@ -11,6 +13,8 @@ from tests.support.editor import Editor
 from tests.support.folders import git, write
 
 OLD = 'variable "on" { type = bool }\nprovider "aws" { allowed_account_ids = var.accounts.*.id }\n'
+HOSTS = 'locals { hosts = [for zone in ["a", "b"] : [for n in [1, 2] : { name = "${zone}${n}" }]] }\n'
+NAMES = 'output "names" { value = [for host in local.hosts : host.name] }\n'
 MAYBE_IGNORED = ["net/local_override.tf", "generated/main.tf"]
 FILES = ["net/main.tf", *MAYBE_IGNORED]
 WARNING = (
@@ -60,6 +64,18 @@ def test_no_warning_without_a_doubt(splat_ls, command):
 def test_fix_does_not_claim_that_there_is_nothing_to_fix(splat_ls):
     splat_ls.write({"main.tf": "", "generated/main.tf": OLD})
     assert splat_ls("fix").out == "Nothing was fixed.\n"
+
+
+def test_json_only_calls_a_fix_safe_if_fix_would_apply_it(splat_ls):
+    splat_ls.write(dict.fromkeys(FILES, OLD))
+    findings = json.loads(splat_ls("check --format json").out)
+    assert {Path(finding["filename"]): finding["fix"]["applicability"] for finding in findings} == {
+        splat_ls.folder / "net/main.tf": "safe",
+        splat_ls.folder / "net/local_override.tf": "displayonly",
+        splat_ls.folder / "generated/main.tf": "displayonly",
+    }
+    (counts,) = json.loads(splat_ls("check --format json --statistics").out)
+    assert counts["fixable_count"] == 1
 
 
 def test_check_only_counts_what_fix_would_edit(splat_ls):
@@ -172,10 +188,45 @@ def test_updating_references_leaves_such_a_file_to_the_author(tmp_path, trigger)
     assert any("local.tf, because it matches .gitignore" in message for message in editor.messages)
 
 
+@pytest.mark.parametrize("trigger", [1, AUTOMATIC])
+def test_updating_references_edits_such_a_file_once_it_is_open(tmp_path, trigger):
+    write(tmp_path, {".gitignore": "local.tf\n", "local.tf": IPS, "outputs.tf": IDS})
+    editor = Editor(tmp_path, text_document=RESOLVING)
+    file = editor.open("main.tf", BLOCK)
+    editor.open("local.tf", IPS)
+    (offered,) = [action for action in file.actions(0, triggerKind=trigger) if action["title"].startswith("Update ")]
+    action = editor.ask("codeAction/resolve", offered)
+    assert edited_files(tmp_path, action["edit"]) == ["local.tf", "outputs.tf"]
+    assert not any(".gitignore" in message for message in editor.messages)
+
+
+def test_a_menu_that_updates_references_in_many_files_starts_git_once(tmp_path, monkeypatch):
+    write(tmp_path, {f"{name}.tf": IDS.replace("ids", name) for name in "abc"})
+    file = Editor(tmp_path).open("main.tf", BLOCK)
+    commands = []
+    run = subprocess.run
+    monkeypatch.setattr(
+        subprocess, "run", lambda command, **options: commands.append(command) or run(command, **options)
+    )
+    assert [action["title"] for action in file.actions(0)] == ["Update all 3 references to `aws_eip.a`"]
+    assert len(commands) == 1
+
+
+def offers_fix_of_local(file):
+    offered = file.actions(NAMES.index("host.name") + 6, triggerKind=AUTOMATIC)
+    return any("where `local.hosts` is defined" in action["title"] for action in offered)
+
+
 @pytest.mark.parametrize(("name", "is_offered"), [("locals.tf", True), ("generated.tf", False)])
 def test_a_local_in_such_a_file_gets_no_fix(tmp_path, name, is_offered):
-    local = 'locals { hosts = [for zone in ["a", "b"] : [for n in [1, 2] : { name = "${zone}${n}" }]] }\n'
-    write(tmp_path, {".gitignore": "generated.tf\n", name: local})
-    file = Editor(tmp_path).open("main.tf", 'output "names" { value = [for host in local.hosts : host.name] }\n')
-    titles = [action["title"] for action in file.actions(file.text.index("host.name") + 6)]
-    assert any("where `local.hosts` is defined" in title for title in titles) is is_offered
+    write(tmp_path, {".gitignore": "generated.tf\n", name: HOSTS})
+    assert offers_fix_of_local(Editor(tmp_path).open("main.tf", NAMES)) is is_offered
+
+
+def test_a_local_in_such_a_file_gets_its_fix_once_the_file_is_open(tmp_path):
+    write(tmp_path, {".gitignore": "generated.tf\n", "generated.tf": HOSTS})
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", NAMES)
+    assert not offers_fix_of_local(file)
+    editor.open("generated.tf", HOSTS)
+    assert offers_fix_of_local(file)

@@ -15,8 +15,9 @@ from tests.support.folders import write
 
 
 def walked(folder: Path, *, with_ignored: bool = False) -> list[str]:
-    found = walk(str(folder), lambda path: path.endswith(f"excluded{os.sep}"), with_ignored=with_ignored)
-    return [os.path.relpath(str(each), folder).replace(os.sep, "/") for each in found]
+    listings = list(walk(str(folder), lambda path: path.endswith(f"excluded{os.sep}"), with_ignored=with_ignored))
+    assert not any(listing.error for listing in listings)
+    return [os.path.relpath(path, folder).replace(os.sep, "/") for listing in listings for path in listing.files]
 
 
 def test_folders_that_nobody_wrote_are_skipped(tmp_path: Path) -> None:
@@ -104,7 +105,8 @@ def test_a_git_that_expands_wildcards_hides_no_subfolder(repository: Path, monke
     monkeypatch.setenv("PATH", str(programs), prepend=os.pathsep)
     monkeypatch.chdir(repository)
     # Only Git knows the global ignore file, so the absence of c.local.tf shows that Git has answered.
-    found = walk(str(repository), is_excluded=lambda _: False, is_wanted=lambda _: True)
+    listings = walk(str(repository), is_excluded=lambda _: False, is_wanted=lambda _: True)
+    found = [path for listing in listings for path in listing.files]
     assert {Path(path).relative_to(repository).as_posix() for path in found} == {*code, *others}
 
 
@@ -215,6 +217,6 @@ def test_global_settings_of_git_count(repository: Path) -> None:
 
 
 def test_folders_that_cannot_be_listed_are_named(tmp_path: Path) -> None:
-    (found,) = walk(str(tmp_path / "gone"), lambda _: False)
-    assert found.path == str(tmp_path / "gone")
-    assert found.reason.startswith(("No such file", "The system cannot find"))
+    (listing,) = walk(str(tmp_path / "gone"), lambda _: False)
+    assert listing.error.path == str(tmp_path / "gone")
+    assert listing.error.reason.startswith(("No such file", "The system cannot find"))
