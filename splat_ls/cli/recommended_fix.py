@@ -35,6 +35,8 @@ def command_line(command: Sequence[str], options: FileOptions, targets: list[str
         words += ["--exclude", ",".join(options.exclude)]
     if options.extend_exclude:
         words += ["--extend-exclude", ",".join(options.extend_exclude)]
+    if options.force_exclude:
+        words.append("--force-exclude")
     if options.with_ignored:
         words.append("--no-gitignore")
     if options.config:
