@@ -47,11 +47,11 @@ class FixLimits:
     """The limits of `files`, which are checked together.
 
     `is_asked_for` says whether the user has named or opened a file. Such a file may be edited even if it's ignored.
-    `searched` has the listings of the search that found `files`. Without any, their repositories are searched.
+    `searched` has the listings of the search that found `files`. If it's None, their repositories are searched.
     """
 
     def __init__(
-        self, files: Collection[str], is_asked_for: Callable[[str], object], searched: Sequence[Listing] = ()
+        self, files: Collection[str], is_asked_for: Callable[[str], object], searched: list[Listing] | None = None
     ) -> None:
         self._files = [path for path in files if os.path.isabs(path)]  # An untitled document has no links.
         self._is_asked_for = is_asked_for
@@ -117,7 +117,7 @@ class FixLimits:
 
         So if only a link matches `.gitignore`, and the search has found its target too, that target can be edited.
         """
-        listings = self._searched or self._in_repositories
+        listings = self._in_repositories if self._searched is None else self._searched
         matching = {path for listing in listings for path in listing.maybe_ignored}
         if not matching:
             return set()
