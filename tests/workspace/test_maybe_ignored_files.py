@@ -17,6 +17,7 @@ HOSTS = 'locals { hosts = [for zone in ["a", "b"] : [for n in [1, 2] : { name = 
 NAMES = 'output "names" { value = [for host in local.hosts : host.name] }\n'
 MAYBE_IGNORED = ["net/local_override.tf", "generated/main.tf"]
 FILES = ["net/main.tf", *MAYBE_IGNORED]
+UPDATE = "check --baseline baseline.json --update-baseline"
 WARNING = (
     "warning: Can't tell whether Git ignores generated/main.tf and 1 other file, because neither Git nor its index can "
     "be read. `check` reads such a file, but `fix` skips it unless you name it or pass --no-gitignore\n"
@@ -83,6 +84,46 @@ def test_check_only_counts_what_fix_would_edit(splat_ls):
     assert splat_ls("check").out.endswith("3 findings in 3 files. 1 can be fixed with `splat-ls fix`.\n")
 
 
+@pytest.mark.parametrize("paths", ["", "--modules net/main.tf generated"])
+def test_a_baseline_stores_nothing_of_such_a_file(splat_ls, paths):
+    splat_ls.write({"net/main.tf": OLD, **dict.fromkeys(MAYBE_IGNORED, OLD.replace("accounts", "hunter2"))})
+    ran = splat_ls(f"{UPDATE} {paths}")
+    assert ran.status == 0
+    assert ran.out == (
+        "Wrote 1 finding to baseline.json. Left out generated/main.tf and 1 other file, which Git may ignore. "
+        "Exclude such a file, or name it to accept its findings.\n"
+    )
+    assert not any(text in splat_ls.read("baseline.json") for text in ["hunter2", *MAYBE_IGNORED])
+    assert splat_ls("check --baseline baseline.json").out.endswith("2 findings in 2 files.\n")
+
+
+def test_a_baseline_stores_nothing_of_a_link_to_such_a_file(splat_ls):
+    splat_ls.write({"generated/main.tf": OLD, "net/other.tf": ""})
+    Path("net/link.tf").symlink_to(Path("../generated/main.tf"))
+    splat_ls(UPDATE)
+    assert "accounts" not in splat_ls.read("baseline.json")
+
+
+def test_a_baseline_stores_nothing_of_a_caller_that_may_be_ignored(splat_ls):
+    caller = 'module "net" { source = "../net" }\noutput "dsn" { value = ["hunter2"][1] }\n'
+    splat_ls.write({"net/main.tf": "", "generated/main.tf": caller})
+    assert "Left out generated/main.tf" in splat_ls(f"{UPDATE} --modules net/main.tf").out
+    assert "hunter2" not in splat_ls.read("baseline.json")
+
+
+@pytest.mark.parametrize("arguments", ["--no-gitignore", ". generated/main.tf"])
+def test_an_update_keeps_the_entries_that_such_a_file_already_has(splat_ls, arguments):
+    splat_ls.write({"main.tf": OLD, "generated/main.tf": OLD})
+    assert splat_ls(f"{UPDATE} {arguments}").out == "Wrote 2 findings to baseline.json.\n"
+    stored = splat_ls.read("baseline.json")
+    splat_ls(UPDATE)
+    assert splat_ls.read("baseline.json") == stored
+    assert splat_ls("check --baseline baseline.json").status == 0
+
+    splat_ls.write({"generated/main.tf": ""})
+    assert "clean it up" not in splat_ls("check --baseline baseline.json").out
+
+
 @pytest.mark.parametrize(
     ("command", "is_edited"), [("fix", False), ("fix alias", False), ("fix . generated/main.tf", True)]
 )
@@ -130,6 +171,27 @@ def test_the_index_is_read_once_for_all_folders(splat_ls, monkeypatch):
     monkeypatch.setattr(Path, "read_bytes", lambda path: read.append(path.name) or read_bytes(path))
     assert "3 files" in splat_ls("check infra/a infra/b infra/c").out
     assert read.count("index") == 1
+
+
+def record_commands(monkeypatch):
+    """Returns a list that gets each command that's started from now on."""
+    commands = []
+    run = subprocess.run
+
+    def record(command, **options):
+        commands.append(command)
+        return run(command, **options)
+
+    monkeypatch.setattr(subprocess, "run", record)
+    return commands
+
+
+@pytest.mark.parametrize("command", ["check main.tf", "fix main.tf"])
+def test_a_named_file_without_findings_needs_no_git(splat_ls, monkeypatch, command):
+    splat_ls.write({"main.tf": "terraform {}\n"})
+    commands = record_commands(monkeypatch)
+    assert splat_ls(command).status == 0
+    assert commands == []
 
 
 def edited_files(tmp_path, edit):
@@ -203,11 +265,7 @@ def test_updating_references_edits_such_a_file_once_it_is_open(tmp_path, trigger
 def test_a_menu_that_updates_references_in_many_files_starts_git_once(tmp_path, monkeypatch):
     write(tmp_path, {f"{name}.tf": IDS.replace("ids", name) for name in "abc"})
     file = Editor(tmp_path).open("main.tf", BLOCK)
-    commands = []
-    run = subprocess.run
-    monkeypatch.setattr(
-        subprocess, "run", lambda command, **options: commands.append(command) or run(command, **options)
-    )
+    commands = record_commands(monkeypatch)
     assert [action["title"] for action in file.actions(0)] == ["Update all 3 references to `aws_eip.a`"]
     assert len(commands) == 1
 
