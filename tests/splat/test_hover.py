@@ -59,6 +59,6 @@ def test_the_splat_of_a_map_gets_a_reason(expression, fact):
     assert said(expression, at=expression.index("*")) == f"{fact}, {reason}. Probably meant:"
 
 
-@pytest.mark.parametrize("example", examples_in(Path(__file__).with_name("hovers.txt")))
-def test_whole_hover(example):
-    check_hover(example)
+@pytest.mark.parametrize(("path", "number"), examples_in(Path(__file__).with_name("hovers.txt")))
+def test_whole_hover(path, number):
+    check_hover(path, number)

@@ -2,10 +2,12 @@
 
 An example of a whole hover is code with a cursor, and its hover in `#>` comments. It can use the names in `hovers.tf`.
 `#- path` starts another file. The tfvars files in `envs/` are environments.
+With SPLAT_LS_UPDATE=1, the `#>` lines are written instead. Read their diff.
 
 A row in a table of sentences is an expression, and its sentence in a comment. It can use the names in `sentences.tf`.
 """
 
+import os
 import re
 from pathlib import Path
 
@@ -14,19 +16,28 @@ import pytest
 from splat_ls.ide.hover.at_cursor import hover
 from splat_ls.ide.hover.hover_text import hover_text
 from tests.support.modules import module_of, module_with_environments
+from tests.support.snippets import paragraphs
 
 HOVERS_TF = Path(__file__).with_name("hovers.tf").read_text("utf-8")
 SENTENCES_TF = Path(__file__).with_name("sentences.tf").read_text("utf-8")
 
 
 def examples_in(*paths):
-    examples = [example for path in paths for example in path.read_text("utf-8").split("\n\n")]
-    return [pytest.param(example, id=re.search(r".*\$0.*", example)[0].strip()) for example in examples]
+    return [
+        pytest.param(path, number, id=re.search(r".*\$0.*", example)[0].strip())
+        for path in paths
+        for number, example in enumerate(paragraphs(path))
+    ]
 
 
-def check_hover(example):
-    marked, *expected = example.strip().split("\n#> ")
-    assert _hover_lines(marked) == expected
+def check_hover(path, number):
+    written = paragraphs(path)
+    marked, _, _ = written[number].partition("\n#> ")
+    found = "\n#> ".join([marked, *_hover_lines(marked)])
+    if os.environ.get("SPLAT_LS_UPDATE"):
+        written[number] = found
+        path.write_text("\n\n".join(written) + "\n", "utf-8")
+    assert found == written[number]
 
 
 def sentences_in(table):

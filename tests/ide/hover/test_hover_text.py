@@ -9,6 +9,6 @@ from tests.support.hovers import check_hover, examples_in
 TOPICS = sorted(Path(__file__).parent.glob("hovers/*.txt"))
 
 
-@pytest.mark.parametrize("example", examples_in(*TOPICS))
-def test_hover(example):
-    check_hover(example)
+@pytest.mark.parametrize(("path", "number"), examples_in(*TOPICS))
+def test_hover(path, number):
+    check_hover(path, number)
