@@ -41,9 +41,7 @@ class Elements(Record):
 
 def elements(context: NodeContext, source: Expression) -> Elements:
     """Describes the elements of `source`, which a splat or loop in `context` iterates over."""
-    match unwrap(source):
-        case Call(name="values", arguments=(map_,)):
-            source = map_  # `values(aws_subnet.private)` still holds instances.
+    source = without_values(source)
     value = context.value(source)
     block = whole_block(context, source)
     return Elements(
@@ -51,6 +49,14 @@ def elements(context: NodeContext, source: Expression) -> Elements:
         count=public_length(value),
         is_switch=block is not None and is_switch(context.module, block),
     )
+
+
+def without_values(source: Expression) -> Expression:
+    """Returns the `x` of `values(x)`, which has the same elements. Returns any other `source` as it is."""
+    match unwrap(source):
+        case Call(name="values", arguments=(map_,)):
+            return map_
+    return source
 
 
 def public_length(value: Value) -> int | None:
@@ -100,6 +106,16 @@ def condition_clause(condition: NodeContext, *, holds: bool) -> str:
                 return f"{subject} is null"
     code = quoted_code(condition) or "the condition"
     return f"{code} is true" if holds else f"{code} is false"
+
+
+def if_several(context: NodeContext, source: Expression, consequence: str) -> str:
+    """Says that `consequence` holds if `source` has several elements, and whether splat-ls knows that it has."""
+    members = elements(context, source)
+    block = whole_block(context, source)
+    subject = code_span(block.address) if block else "the list"
+    if members.count and members.count > 1:
+        return f"{consequence}, since {subject} has {members.count} {members.name}s"
+    return f"{consequence} if {subject} has more than one {members.name}, which splat-ls can't rule out"
 
 
 def key_noun(source: Value, name: str | None = None) -> str:

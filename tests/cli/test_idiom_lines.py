@@ -17,6 +17,8 @@ resource "aws_vpc" "off" { count = var.on ? 0 : 1 }
 resource "aws_vpc" "never" { count = 0 }
 resource "aws_vpc" "single" {}
 resource "aws_subnet" "many" { count = var.n }
+resource "aws_subnet" "two" { count = 2 }
+resource "other_thing" "a" { count = var.on ? 1 : 0 }
 resource "aws_iam_role_policy" "a" { count = var.on ? 1 : 0 }
 resource "terraform_data" "account" {
   count = var.on ? 1 : 0
@@ -29,9 +31,15 @@ module "net" {
 """
 JOIN = 'join("", aws_vpc.a[*].id)'
 OUTPUT = 'output "x" { value = %s }\n'
+READER = 'resource "aws_eip" "x" {\n  count = %s\n  name = element(%s[*].id, count.index)\n}\n'
+MAY_BE_SEVERAL = "if `aws_subnet.many` has more than one instance, which splat-ls can't rule out"
+JOIN_OF_MANY = f"`join` combines several values {MAY_BE_SEVERAL}"
+OTHER_ORDER = "An index could change the order in which resources are created"
+OTHER_COUNT = "It's only rewritten if the splat reads a block with the same `count` expression as this one"
+UNKNOWN_TYPE = "and splat-ls doesn't know the value's type"
 OLD_MODULE = """resource "aws_vpc" "a" { count = "${var.on ? 1 : 0}" }
 output "id" { value = "${join("", aws_vpc.a.*.id)}" }
-output "arn" { value = "${element(aws_vpc.a.*.arn, 1)}" }
+output "arn" { value = "${element(aws_vpc.a.*.arn, 0)}" }
 """
 
 
@@ -54,10 +62,16 @@ def reason(splat_ls, text, files=None):
 @pytest.mark.parametrize(
     ("code", "expected"),
     [
-        ("element(aws_subnet.many[*].id, var.n)", "The index isn't 0 or `count.index`"),
-        ('join("", aws_subnet.many[*].id)', "`join` may get more than one element"),
-        ('join("", aws_vpc.a[*].enable_dns_support)', "The value may not be a string, and `join` turns it into one"),
-        ('join("", terraform_data.account[*].output.id)', "The value may not be a string, and `join` turns it into"),
+        ('join("", aws_subnet.many[*].id)', JOIN_OF_MANY),
+        ('join("", aws_subnet.two[*].id)', "`join` combines several values, since `aws_subnet.two` has 2 instances"),
+        ('join("", var.hosts[*].name)', "`join` combines several values if the list has more than one element, which"),
+        ('join("", aws_vpc.a[*].id, aws_vpc.off[*].id)', "A `join` is only rewritten if it has one list"),
+        ('join("", aws_vpc.a[*].enable_dns_support)', "`join` turns the value into a string, and an index doesn't"),
+        ('join("", other_thing.a[*].zone)', f"`join` turns a number or bool into a string, {UNKNOWN_TYPE}"),
+        (
+            'join("", terraform_data.account[*].output.id)',
+            f"`join` turns a number or bool into a string, {UNKNOWN_TYPE}",
+        ),
         ('join("", aws_vpc.a[*]["id"])', "The splat also has an index, a key in brackets or a second star"),
         ('join("", aws_vpc.a[*].tags.Name)', "`try` would hide a missing nested attribute"),
         ('join("", /* Only one. */ aws_vpc.a[*].id)', "A comment would be lost"),
@@ -65,20 +79,38 @@ def reason(splat_ls, text, files=None):
         ('join("", aws_vpc.single[*].id)', "`aws_vpc.single` has no `count`"),
         ("element(var.disks[*].name, 0)", "The splat's source isn't known to be a list"),
         ("element(var.hosts[*].name, 0)", "The splat's source isn't a `resource` or `data` block"),
-        ('join("", module.net[*].id)', "An index would only wait for one output of `module.net`"),
-        ("element(aws_subnet.many[*].id, 0)", "`aws_subnet.many` may have several instances"),
+        ('join("", module.net[*].id)', f"{OTHER_ORDER}, since it only waits for one output of `module.net`"),
+        ("element(aws_subnet.many[*].id, 0)", f"{OTHER_ORDER} {MAY_BE_SEVERAL}"),
+        ("element(aws_subnet.two[*].id, 0)", f"{OTHER_ORDER}, since `aws_subnet.two` has 2 instances"),
         ("element(aws_vpc.a[*], 0)", "It gives a whole instance instead of an attribute"),
         ('join("", aws_vpc.never[*].id)', "`aws_vpc.never` never has an instance"),
-        ('join("", aws_iam_role_policy.a[*].arn)', "An index would fail `validate` if the block has no `arn`"),
+        (
+            'join("", aws_iam_role_policy.a[*].arn)',
+            "An index would fail `validate` if the block has no `arn`, which splat-ls can't rule out",
+        ),
         ("concat(aws_vpc.a[*].id, var.ids)[0]", "`concat` also gets a list that isn't a splat"),
         ('concat(var.hosts[*].port, tolist([""]))[0]', "`concat` may convert the elements to another type"),
-        ("concat(aws_vpc.a[*].tags, [{}])[0]", "The value may be a list or a map"),
-        ("coalescelist(aws_vpc.a[*].id, [var.token])[0]", "A rewrite could make a sensitive result visible"),
+        ("concat(aws_vpc.a[*].tags, [{}])[0]", "`try` could make the whole list or map unknown until apply"),
+        ("concat(other_thing.a[*].zone, [{}])[0]", "`try` could make the whole list or map unknown until apply"),
+        (
+            'concat(other_thing.a[*].zone, [""])[0]',
+            f"`try` could make a list or map unknown until apply, {UNKNOWN_TYPE}",
+        ),
+        (
+            "concat(other_thing.a[*].zone, [null])[0]",
+            f"`try` could make a list or map unknown until apply, {UNKNOWN_TYPE}",
+        ),
+        (
+            "coalescelist(aws_vpc.a[*].id, [var.token])[0]",
+            "The result of `coalescelist` is sensitive if any argument is",
+        ),
         (f'try({JOIN}, "none")', "A rewrite could change what the `try` or `can` around it catches"),
         (f'false ? {JOIN} : ""', "It's unreachable or part of a cycle"),
-        (f'flatten([{JOIN}, ["a"]])', "The code around it needs its type"),
-        ('join("", aws_vpc.a[*].idd)', "It has a mistake to fix first"),
-        ('join("", aws_vpc.undeclared[*].id)', "It has a mistake to fix first"),
+        (f'flatten([{JOIN}, ["a"]])', "The code around it may need its type"),
+        ('join("", aws_vpc.a[*].idd)', "A part of it can fail, and a rewrite wouldn't repair that"),
+        ("concat(aws_vpc.a[*].id, [try([][0], 1)])[0]", "A part of it can fail"),
+        ('join("", aws_vpc.other[*].id)', "It reads `aws_vpc.other`, for which splat-ls finds no declaration"),
+        ("concat(aws_vpc.a[*].id, [var.vpc.id])[0]", "It reads `var.vpc`, for which splat-ls finds no declaration"),
         ("element(aws_vpc.off[*].id, 0)", "It fails with the defaults or a tfvars file"),
         ('coalesce("", join("", aws_vpc.off[*].id))', "The code around it can fail"),
     ],
@@ -90,10 +122,10 @@ def test_the_reason_for_an_idiom(splat_ls, code, expected):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        (
-            'resource "aws_eip" "x" {\n  count = 6\n  name = element(aws_subnet.many[*].id, count.index)\n}\n',
-            "The index may wrap around",
-        ),
+        (READER % (6, "aws_subnet.many"), "The index wraps around if `aws_subnet.many` has too few instances, which"),
+        (READER % ("var.on ? 1 : 0", "aws_subnet.many"), OTHER_COUNT),
+        (READER.replace(".id", ".name") % ("length(var.hosts)", "var.hosts"), OTHER_COUNT),
+        (READER % (2, "aws_vpc.single"), "`aws_vpc.single` has no `count`"),
         (
             'data "aws_eip" "x" {\n  count = var.n\n  name = element(aws_subnet.many[*].id, count.index)\n}\n',
             "An index here could fail `plan -refresh-only`",
@@ -108,6 +140,10 @@ def test_the_reason_for_an_idiom(splat_ls, code, expected):
         ),
         (f'provider "aws" {{ profile = {JOIN} }}\n', "The rule doesn't edit `provider` blocks"),
         (f'resource "aws_eip" "x" {{ for_each = {{ a = {JOIN} }} }}\n', "The `for_each` of `aws_eip.x` may depend"),
+        (
+            f'resource "aws_eip" "x" {{\n  dynamic "a" {{\n    for_each = [{JOIN}]\n    content {{}}\n  }}\n}}\n',
+            "A `dynamic` block of `aws_eip.x` may depend on it",
+        ),
         (f"locals {{ a = {JOIN} }}\n" + OUTPUT % "flatten([local.a])", "`output.x` reads it, and may need its type"),
         (f"locals {{\n  a = {JOIN}\n  b = [local.a, local.b]\n}}\n", "The code that reads it may have a cycle"),
         ('terraform { required_version = "0.12.5" }\n' + OUTPUT % JOIN, "`required_version` only allows versions"),
@@ -126,6 +162,14 @@ def test_an_override_may_change_the_count_of_the_reader(splat_ls, count, code):
     assert reason(splat_ls, text, override) == "An override file changes `aws_eip.x`"
 
 
+def test_a_mistake_only_holds_back_its_own_idiom(splat_ls):
+    code = '[%s, join("", aws_vpc.other[*].id), join("", aws_vpc.a[*].idd)]'
+    _, undeclared, mistake = last_lines(splat_ls, OUTPUT % code % JOIN)
+    assert "`aws_vpc.other`" in undeclared
+    assert "can fail" in mistake
+    assert splat_ls.read("main.tf") == OUTPUT % code % 'try(aws_vpc.a[0].id, "")'
+
+
 def test_a_failure_in_any_environment_is_a_reason(splat_ls):
     environments = {"a.tfvars": "on = true\n", "b.tfvars": "on = false\n"}
     assert reason(splat_ls, OUTPUT % "element(aws_vpc.a[*].id, 0)", environments).startswith("It fails")
@@ -134,7 +178,7 @@ def test_a_failure_in_any_environment_is_a_reason(splat_ls):
 def test_the_places_are_those_after_the_rewrite(splat_ls):
     text = OUTPUT % 'element(\n  concat(aws_vpc.a[*].id, [""]),\n  0\n)'
     text += 'output "y" { value = join("", aws_subnet.many[*].id) }\n'
-    assert last_lines(splat_ls, text) == [HEADING, "main.tf:2:22: `join` may get more than one element"]
+    assert last_lines(splat_ls, text) == [HEADING, f"main.tf:2:22: {JOIN_OF_MANY}"]
 
 
 @pytest.mark.parametrize(
@@ -142,7 +186,12 @@ def test_the_places_are_those_after_the_rewrite(splat_ls):
     [
         OUTPUT % JOIN,
         OUTPUT % 'join(",", aws_subnet.many[*].id)',
+        OUTPUT % 'join(",", aws_vpc.a[*].id, aws_vpc.off[*].id)',
+        OUTPUT % 'join("", aws_vpc.a[*].id, var.ids)',
         OUTPUT % "element(var.ids, 0)",
+        OUTPUT % "element(aws_subnet.many[*].id, var.n)",
+        OUTPUT % 'element(concat(aws_subnet.many[*].id, [""]), 1)',
+        'resource "aws_eip" "x" {\n  count = 2\n  name = element(concat(aws_vpc.a[*].id, var.ids), count.index)\n}\n',
         OUTPUT % "(length(aws_vpc.a) > 0 ? aws_vpc.a[0].id : null)",
         "# splat-ls: ignore[legacy-idiom]\n" + OUTPUT % 'join("", aws_subnet.many[*].id)',
         "# splat-ls: ignore-file\n\n" + OUTPUT % 'join("", aws_subnet.many[*].id)',
@@ -163,7 +212,7 @@ def test_the_lines_stay_out_of_a_patch_and_of_its_status(splat_ls):
     splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": OUTPUT % 'join("", aws_subnet.many[*].id)'})
     ran = splat_ls(f"{FIX} --diff")
     assert (ran.status, ran.out) == (0, "")
-    assert ran.err.splitlines()[-1] == "main.tf:1:22: `join` may get more than one element"
+    assert ran.err.splitlines()[-1] == f"main.tf:1:22: {JOIN_OF_MANY}"
 
 
 @pytest.mark.parametrize(

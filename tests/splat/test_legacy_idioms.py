@@ -89,6 +89,7 @@ def test_what_an_idiom_becomes(splat_ls, old, new, star):
     [
         # The value could change.
         'join("", aws_subnet.two[*].id)',
+        'join("", aws_vpc.a[*].id, aws_vpc.b[*].id)',
         'join("", aws_vpc.a[*].enable_dns_support)',
         'join("", other_thing.a[*].project_id)',
         'element(concat(aws_vpc.a[*].id, ["a", "b"]), 1)',
@@ -222,6 +223,13 @@ def test_the_command_removes_no_finding_of_another_rule(splat_ls, text):
     assert "fails-by-default" in splat_ls("check main.tf").out
 
 
+def test_an_idiom_in_the_fallback_of_another_is_not_reported(splat_ls):
+    text = OUTPUT % f"concat(aws_vpc.b[*].id, [{JOIN}])[0]"
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text})
+    (finding,) = json.loads(splat_ls(f"{CHECK} --format json").out)
+    assert finding["message"].startswith("`concat(…)[0]` is an old idiom")
+
+
 def test_a_long_chain_of_locals_is_followed_to_its_end(splat_ls):
     chain = "".join(f"  a{number + 1} = local.a{number}\n" for number in range(400))
     text = f"locals {{\n  a0 = {JOIN}\n{chain}}}\n" + COUNTED % "local.a400"
@@ -255,6 +263,9 @@ def test_a_module_for_terraform_0_11_has_no_finding(splat_ls):
         ("", "fix --select legacy-idiom", False),
         ('rules.legacy-idiom = "warning"', "fix", False),
         ('rules.legacy-idiom = "warning"', "fix --unsafe", True),
+        ('rules.legacy-idiom = "information"', "fix --unsafe", True),
+        ('rules.legacy-idiom = "hint"', "fix --unsafe", False),
+        ('rules.legacy-idiom = "hint"', FIX, True),
     ],
 )
 def test_rewriting_needs_both_the_rule_and_unsafe(splat_ls, settings, command, is_rewritten):

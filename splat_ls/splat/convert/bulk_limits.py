@@ -20,6 +20,7 @@ from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.failures.failure_site import failure_sites
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.old_idiom import IN_TRY, MAY_BE_COLLECTION, MAY_NOT_BE_STRING, OldIdiom, seems_scalar
+from splat_ls.splat.hover_phrases import if_several
 from splat_ls.terraform.index.declaration import called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.providers import schema_of
@@ -31,6 +32,8 @@ from splat_ls.terraform.semantic.splats import Splat
 
 _PLACES: Final = frozenset({"resource", "data", "module", "locals", "output", "check"})
 """The top-level blocks in which the plans have been compared. Providers and test files aren't among them."""
+
+_OTHER_ORDER: Final = "an index could change the order in which resources are created"
 
 
 class Limit(Record):
@@ -102,7 +105,7 @@ def _why_not_in_environment(idiom: NodeContext, *, writes_try: bool) -> str | No
     if _is_in_failing_code(idiom):
         return "the code around it can fail, and a rewrite could hide that"
     if writes_try and _is_in_typed_use(idiom):
-        return "the code around it needs its type, which `try` would hide from the plan"
+        return "the code around it may need its type, which `try` would hide from the plan"
     return _why_readers_may_notice(idiom.attribute)
 
 
@@ -126,7 +129,8 @@ def _follow_readers(attribute: AttributeContext) -> str:
     elif repetition := next(repetition_readers(attribute), None):
         # Keep an idiom that decides a block's instances, because a plan must know those instances.
         # For example, `count = local.id != null ? 1 : 0` plans if `id` is a `join`, but not if `id` is a `try`.
-        return f"the `{repetition.placed.attribute.name}` of {_owner_name(repetition)} may depend on it"
+        part = "a `dynamic` block" if repetition.is_dynamic_for_each else f"the `{repetition.placed.attribute.name}`"
+        return f"{part} of {_owner_name(repetition)} may depend on it"
     elif child := attribute.in_plan.called or attribute.child:
         found = readers(child, attribute.child_variable)
     for reader in found:
@@ -208,7 +212,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     context = splat.context
     block = whole_block(context, splat.site.source)
     if block and block.block.type == "module" and index == "0":
-        yield Limit(f"an index would only wait for one output of `{block.address}`, not for the whole module")
+        yield Limit(f"{_OTHER_ORDER}, since it only waits for one output of `{block.address}`")
     if block is None or block.block.type not in ("resource", "data"):
         yield Limit("the splat's source isn't a `resource` or `data` block")
         return
@@ -217,7 +221,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     if splat.source_value.length == 0:
         yield Limit(f"`{block.address}` never has an instance")
     if index == "0" and not is_switch(context.module, block):
-        yield Limit(f"`{block.address}` may have several instances, and an index would only wait for the first")
+        yield Limit(if_several(context, splat.site.source, _OTHER_ORDER))
     # Require a name after the star, because the engines refuse `x[0]["id"]`, but not `element(x[*], 0)["id"]`.
     if not splat.site.each_steps:
         yield Limit("it gives a whole instance instead of an attribute")
@@ -227,7 +231,8 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     schema = schema_of(context.module, block.block)
     name = step_name(splat.site.each_steps[0])
     if schema.has_schema and name not in (schema.known_attributes or ()):
-        yield Limit(f"an index would fail `validate` if the block has no `{name}`", warning="can fail `validate`")
+        reason = f"an index would fail `validate` if the block has no `{name}`, which splat-ls can't rule out"
+        yield Limit(reason, warning="can fail `validate`")
 
 
 def _limits_of_try(idiom: OldIdiom) -> Iterator[Limit]:
@@ -236,9 +241,10 @@ def _limits_of_try(idiom: OldIdiom) -> Iterator[Limit]:
         yield Limit("`try` would hide a missing nested attribute", warning="hides a missing attribute")
     if not all(map(is_surely_scalar, idiom.splats)):
         yield Limit(MAY_BE_COLLECTION)
-    # `coalescelist` makes its result sensitive if any argument is, but `try` doesn't.
+    # Keep `coalescelist` if a later argument may be sensitive, because `try` could make the result visible.
     # For example, `coalescelist(x[*].id, [var.token])[0]` is sensitive even if `x` is on.
     first, *later = idiom.splats
     is_later_sensitive = any(splat.context.value().sensitive_within is Tristate.YES for splat in later)
     if first.context.consuming_function == "coalescelist" and (idiom.is_fallback_computed or is_later_sensitive):
-        yield Limit("a rewrite could make a sensitive result visible", warning="may stop being sensitive")
+        reason = "the result of `coalescelist` is sensitive if any argument is, and `try` wouldn't keep that"
+        yield Limit(reason, warning="may stop being sensitive")

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from splat_ls.base.record import Record, replace
+from splat_ls.base.span import Span
 from splat_ls.hcl.evaluate.evaluate import apply_steps
 from splat_ls.hcl.syntax.nodes import (
     Binary,
@@ -47,7 +48,7 @@ class Verdict(Record):
     form: Conversion | None = None
     """The modern form. None if no new code surely has the same value. With a `reason`, only the menu offers it."""
     reason: str | None = None
-    """A clause that says why the idiom stays, such as "the index may wrap around"."""
+    """A clause that says why the idiom stays, such as "a comment would be lost"."""
     fix: Fix | None = None
     """The fix that `fix --unsafe` applies. None if there's a `reason`."""
 
@@ -65,9 +66,7 @@ def modern_idiom(context: NodeContext) -> Verdict | None:
     idiom = old_idiom(context)
     if idiom is None or context.attribute.takes_addresses:
         return None
-    if _has_mistake(context):
-        return Verdict(idiom, reason="it has a mistake to fix first")
-    if reason := why_no_rewrite(idiom):
+    if reason := _mistake_in(context) or why_no_rewrite(idiom):
         return Verdict(idiom, reason=reason)
     writes_try = _needs_try(idiom)
     if writes_try and lacks_try_function(context.module):
@@ -100,14 +99,23 @@ def modern_idioms(attribute: AttributeContext) -> Iterator[Verdict]:
         yield from filter(None, (modern_idiom(context) for _, context in attribute.nodes(Node)))
 
 
-def _has_mistake(context: NodeContext) -> bool:
-    """Returns whether a part of a node is wrong for any input. A rewrite would only respell that mistake."""
-    for site in failure_sites(context.attribute):
-        # An attribute that the provider's table lacks is no mistake, because the provider may be newer than the table.
-        if context.contains(site.context) and (site.failure.kind is not FailureKind.UNLISTED or site.is_typo):
-            return True
-    undeclared = undeclared_references(context.placed, context.module)
-    return any(context.span().contains(name.span(1)) for name in undeclared)
+def _mistake_in(context: NodeContext) -> str | None:
+    """Returns a reason if a part of a node is wrong for any input. A rewrite would only respell that mistake."""
+    # Cache the mistakes, because one attribute can have a thousand idioms.
+    reasons = context.attribute.cached(_mistake_in, _reasons_by_span)
+    return reasons.get(Span(context.node.start, context.node.end))
+
+
+def _reasons_by_span(attribute: AttributeContext) -> dict[Span, str]:
+    """Computes `_mistake_in` for all nodes. The spans count from the attribute's start."""
+    # An attribute that the provider's table lacks is no mistake, because the provider may be newer than the table.
+    sites = [site for site in failure_sites(attribute) if site.failure.kind is not FailureKind.UNLISTED or site.is_typo]
+    mistakes = [(site.context, "a part of it can fail, and a rewrite wouldn't repair that") for site in sites]
+    # Name an undeclared reference, because a pasted file has no finding about that reference.
+    for name in undeclared_references(attribute.placed, attribute.module):
+        root = attribute.context_of(name.reference.root)
+        mistakes.append((root, f"it reads `{name.written}`, for which splat-ls finds no declaration"))
+    return {Span(node.start, node.end): reason for part, reason in mistakes for node in (*part.parents, part.node)}
 
 
 def _needs_try(idiom: OldIdiom) -> bool:
@@ -186,7 +194,7 @@ def length_check_as_one(context: NodeContext) -> Iterator[Conversion]:
             address = context.placed.text_of(counted).removesuffix("[*]")
         case _:
             return
-    if lacks_one_function(context.module) or _has_mistake(context):
+    if lacks_one_function(context.module) or _mistake_in(context):
         return
     block = context.module.declaration(address)
     reference = unwrap(conditional.yes)

@@ -1,6 +1,7 @@
 """Recognizes the old idioms that build a whole list just to read one element, such as `element(x[*].id, 0)`.
 
 Users read the reasons in this file. Each reason is a clause that can follow "The idiom stays, because".
+A reason that rests on a missing type or `count` says that splat-ls doesn't know it.
 """
 
 from __future__ import annotations
@@ -24,16 +25,19 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count, own_repetition
-from splat_ls.lint.heuristics.switches import names_switch, size_while_on
-from splat_ls.terraform.index.declaration import Repetition
+from splat_ls.lint.heuristics.switches import is_switch, names_switch, size_while_on
+from splat_ls.splat.hover_phrases import if_several
+from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import canonical, exact_address, number_of, whole_block
 from splat_ls.terraform.semantic.splat_site import never_fails
 from splat_ls.terraform.semantic.splats import Splat, splats
 
 IN_TRY: Final = "a rewrite could change what the `try` or `can` around it catches"
-MAY_NOT_BE_STRING: Final = "the value may not be a string, and `join` turns it into one"
-MAY_BE_COLLECTION: Final = "the value may be a list or a map, and `try` could make all of it unknown"
+MAY_NOT_BE_STRING: Final = "`join` turns a number or bool into a string, and splat-ls doesn't know the value's type"
+MAY_BE_COLLECTION: Final = (
+    "`try` could make a list or map unknown until apply, and splat-ls doesn't know the value's type"
+)
 
 
 class OldIdiom(Record):
@@ -67,28 +71,32 @@ def old_idiom(context: NodeContext) -> OldIdiom | None:
     match context.node:
         case Call(name="element", arguments=(list_, position), expand=False):
             position = unwrap(position)
-            return _one_element(context, list_, index=exact_address(position) or context.one_line_of(position))
+            index = exact_address(position) or context.one_line_of(position)
+            # Any other index makes the call ordinary code, because only `element` can wrap around.
+            if index in ("0", "count.index"):
+                return _one_element(context, list_, index=index)
         case Traversal(source=list_, steps=(step,)) if number_of(step) == 0 and isinstance(unwrap(list_), Call):
             return _one_element(context, list_, index="0")
-        case Call(name="join", arguments=(glue, list_), expand=False) if found := _splats_of(context, [list_]):
+        case Call(name="join", arguments=(glue, *lists), expand=False) if found := _splats_of(context, lists):
             separator = literal_text(unwrap(glue))
             # A separator makes the call ordinary code, unless the list never has a second element.
             # For example, `join(",", x[*].id)` is only an idiom if `x` has `count = var.on ? 1 : 0`.
-            if separator == "" or (separator and names_switch(context, found[0].site.source)):
+            is_single = len(found) == 1 and names_switch(context, found[0].site.source)
+            if len(found) == len(lists) and (separator == "" or (separator and is_single)):
                 return OldIdiom(context, f"join({context.one_line_of(glue)}, …)", found, is_join=True)
     return None
 
 
 def why_no_rewrite(idiom: OldIdiom) -> str | None:
     """Returns why an index could give another value than `idiom`. None if the value stays the same."""
-    if idiom.index not in ("0", "count.index"):
-        return "the index isn't 0 or `count.index`, and `element` can wrap around"
     if idiom.index == "count.index" and idiom.combiner:
         return f"`count.index` picks from the result of `{idiom.combiner.name}`, not from one splat"
-    if idiom.index == "count.index" and not _has_same_size(idiom.splats[0]):
-        return "the index may wrap around"
+    if idiom.is_join and len(idiom.splats) > 1:
+        return "a `join` is only rewritten if it has one list"
     if reason := next(filter(None, map(_why_not_indexable, idiom.splats)), None):
         return reason
+    if idiom.index == "count.index":
+        return _why_not_own_element(idiom.splats[0])
     if idiom.is_join:
         return _why_not_only_string(idiom.splats[0])
     return _why_not_first(idiom, idiom.combiner) if idiom.combiner else None
@@ -115,11 +123,13 @@ def _one_element(context: NodeContext, list_: Expression, index: str) -> OldIdio
         return OldIdiom(context, f"element(…, {index})", found, index=index)
     match call := unwrap(list_):
         case Call(name="concat" | "coalescelist", arguments=(first, *_, last), expand=False):
-            if _splats_of(context, [first]):
+            fallback = _only_item(last)
+            # Without a fallback, `count.index` runs through several lists, and such code has no newer form.
+            if _splats_of(context, [first]) and (index == "0" or fallback):
                 found = _splats_of(context, call.arguments)
                 is_element = isinstance(context.node, Call)
                 outline = f"element({call.name}(…), {index})" if is_element else f"{call.name}(…)[0]"
-                return OldIdiom(context, outline, found, index=index, combiner=call, fallback=_only_item(last))
+                return OldIdiom(context, outline, found, index=index, combiner=call, fallback=fallback)
     return None
 
 
@@ -140,16 +150,27 @@ def _only_item(node: Expression) -> Expression | None:
     return None
 
 
-def _has_same_size(splat: Splat) -> bool:
-    """Returns whether the block around a splat has as many instances as the splat's source, while both are on.
+def _why_not_own_element(splat: Splat) -> str | None:
+    """Returns why `element(x[*].a, count.index)` doesn't become `x[count.index].a`."""
+    context = splat.context
+    block = whole_block(context, splat.site.source)
+    if block and _has_same_size(context, block):
+        return None
+    # Only mention wrapping if the index can pass the end. For example, it's always 0 with `count = var.on ? 1 : 0`.
+    reader = context.attribute.owner
+    if block is None or (reader and is_switch(context.module, reader)):
+        return "it's only rewritten if the splat reads a block with the same `count` expression as this one"
+    return f"the index wraps around if `{block.address}` has too few instances, which splat-ls can't rule out"
+
+
+def _has_same_size(context: NodeContext, block: Declaration) -> bool:
+    """Returns whether the block around a node has as many instances as `block`, while both are on.
 
     The index of `element(x[*].a, count.index)` then never wraps around.
     While only the enclosing block is on, both `element` and an index fail.
     For example, `count = var.on ? var.n : 0` has the same size as `count = var.n`.
     """
-    context = splat.context
-    block = whole_block(context, splat.site.source)
-    if block is None or context.binds("count"):
+    if context.binds("count"):
         return False
     module = context.module
     ours = size_while_on(module, own_repetition(context, Repetition.COUNT))
@@ -180,7 +201,9 @@ def _why_not_only_string(splat: Splat) -> str | None:
     """Returns why `join("", x[*].a)` may differ from `try(x[0].a, "")`."""
     context = splat.context
     if not names_switch(context, splat.site.source):
-        return "`join` may get more than one element"
+        return if_several(context, splat.site.source, "`join` combines several values")
+    if context.value().each.type.kind in (Kind.NUMBER, Kind.BOOL):
+        return "`join` turns the value into a string, and an index doesn't"
     if not _seems_string(splat):
         return MAY_NOT_BE_STRING
     # In `try` or `can`, the element must not be null, because `join` fails on null and the new code doesn't.
@@ -201,9 +224,12 @@ def _why_not_first(idiom: OldIdiom, combiner: Call) -> str | None:
     # For example, a plan knows the keys of `x[0].tags`, but not those of `try(x[0].tags, {})` if one tag holds an ID.
     default = idiom.fallback and context.value(idiom.fallback)
     for splat in idiom.splats:
+        element = splat.context.value().each
+        if element.is_collection or (default and default.is_collection):
+            return "`try` could make the whole list or map unknown until apply"
         # An element of unknown type is assumed to be like its fallback: a string for `""`, but anything for null.
-        is_like_fallback = default and default.is_primitive and not splat.context.value().each.type.kinds
-        if (default and default.is_collection) or not (seems_scalar(splat) or is_like_fallback):
+        is_like_fallback = default and default.is_primitive and not element.type.kinds
+        if not (seems_scalar(splat) or is_like_fallback):
             return MAY_BE_COLLECTION
     return None
 

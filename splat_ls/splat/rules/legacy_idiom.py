@@ -16,8 +16,9 @@ class LegacyIdiom(ExpressionRule):
 
         join("", aws_vpc.main[*].id)    # use `try(aws_vpc.main[0].id, "")`
 
-    This rule is off by default. Once you turn it on, `fix --unsafe` rewrites the idioms. Read
-    [the manual's guide](modernizing.md) first.
+    This rule is off by default. `fix --unsafe` rewrites the idioms if you add `--select legacy-idiom`,
+    or set the rule to a severity above `hint`. First read "Modernizing a module" in the manual
+    (docs/modernizing.md).
     """
 
     code = "legacy-idiom"
