@@ -241,6 +241,12 @@ def test_an_idiom_stays_if_it_fails_in_one_environment(splat_ls):
     assert fixed(splat_ls, text, {"a.tfvars": "on = true\n", "b.tfvars": "on = false\n"}) == text
 
 
+def test_the_page_names_the_guide_without_markdown(splat_ls):
+    page = splat_ls("explain legacy-idiom").out
+    assert "docs/modernizing.md" in page
+    assert "](" not in page
+
+
 def test_a_test_file_stays(splat_ls):
     test = f'run "a" {{\n  assert {{\n    condition = {JOIN} != ""\n  }}\n}}\n'
     fixed(splat_ls, "", {"main.tftest.hcl": test})
