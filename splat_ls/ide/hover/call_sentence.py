@@ -1,4 +1,4 @@
-"""Describes the result of a function around a splat or `for`."""
+"""Describes the result of a function around a splat or `for`, or of a `try` around an instance."""
 
 from __future__ import annotations
 
@@ -9,8 +9,11 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.ide.hover.loop_sentence import flattened_sentence, merged_sentence
 from splat_ls.lint.heuristics.switches import has_at_most_one
 from splat_ls.lint.messages.phrases import as_code
-from splat_ls.splat.hover_phrases import elements, public_length
+from splat_ls.splat.convert.old_idiom import old_idiom
+from splat_ls.splat.hover_phrases import elements, public_length, quoted_code
+from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.references import block_reference
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import plain_splat, splats
 
@@ -21,7 +24,6 @@ _RESULTS: Final = {
     "compact": "The list without empty strings and nulls",
     "concat": "One list with the elements of all arguments, in order",
     "distinct": "The list without duplicates",
-    "element": "The element at that index, which wraps around at the end. Fails if the list is empty",
     "merge": "The entries of all arguments together. If a key repeats, the last one wins",
     "toset": "A set of the elements, without duplicates or order",
     "zipmap": "A map from each element of the first list to the one at the same position in the second",
@@ -58,6 +60,10 @@ def call_sentence(context: NodeContext, call: Call) -> str:
             return _one(list_)
         case "join", [separator, list_]:
             return _join(separator, list_)
+        case "element", [list_, _]:
+            return _element(context, list_)
+        case "coalescelist", _ if _has_fallback(context):
+            return "The first list that isn't empty"
         case "flatten", [list_]:
             return _flatten(list_)
         case "values", [map_] if map_.value().is_instance_map:
@@ -65,6 +71,16 @@ def call_sentence(context: NodeContext, call: Call) -> str:
         case "values", [_]:
             return "The values of the map, in the order of its keys"
     return _RESULTS.get(call.name, "")
+
+
+def try_sentence(context: NodeContext) -> str:
+    """Describes a call like `try(x[0].id, "")`. Returns "" for any other node."""
+    match context.node:
+        case Call(name="try", arguments=(first, _, *_), expand=False):
+            reference = block_reference(context.inside(first).unwrapped)
+            if reference and reference.block.repetition is not Repetition.SINGLE:
+                return "The first argument, or the fallback if the instance doesn't exist or reading it fails"
+    return ""
 
 
 def _one(list_: NodeContext) -> str:
@@ -85,6 +101,23 @@ def _join(separator: NodeContext, list_: NodeContext) -> str:
         return "The only element, or an empty string if there's none"
     between = "nothing" if separator.text == '""' else as_code(separator.text)
     return f"All elements in one string, with {between} between them"
+
+
+def _element(context: NodeContext, list_: NodeContext) -> str:
+    idiom = old_idiom(context)
+    if idiom and idiom.fallback and idiom.index == "0":
+        fallback = quoted_code(context.attribute.context_of(idiom.fallback)) or "the fallback"
+        return f"The first element, or {fallback} if there's none"
+    sentence = "The element at that index, which wraps around at the end"
+    return sentence if _has_fallback(list_) else f"{sentence}. Fails if the list is empty"
+
+
+def _has_fallback(list_: NodeContext) -> bool:
+    """Returns whether a list is never empty because of its last part, like `concat(x[*].id, [""])`."""
+    match list_.node:
+        case Call(name="concat" | "coalescelist", arguments=(*_, last), expand=False):
+            return bool(public_length(list_.value(last)))
+    return False
 
 
 def _flatten(list_: NodeContext) -> str:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 from splat_ls.hcl.syntax.nodes import Traversal, Variable, has_splat, step_name
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.type import Kind
@@ -12,7 +10,7 @@ from splat_ls.ide.hover.explanation import Explanation, explain
 from splat_ls.ide.hover.key_sentence import key_sentence
 from splat_ls.ide.hover.local_sentence import local_sentence
 from splat_ls.ide.hover.mistake import find_caveat, find_plan_failure
-from splat_ls.ide.hover.notes import notes
+from splat_ls.ide.hover.notes import MAX_DEFINITION, notes
 from splat_ls.ide.hover.repetition import explain_count, explain_dynamic_block, explain_for_each, instance_keys
 from splat_ls.ide.values.plans import ends_up_secret
 from splat_ls.ide.values.shape import is_more_than_literal, shape_of, values_of
@@ -22,9 +20,6 @@ from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.definitions import binding_iteration, local_value
-
-_MAX_DEFINITION: Final = 120
-"""The maximum length of a local's code in a hover. Longer code would push the type out of sight."""
 
 
 def explain_expression(context: NodeContext) -> Explanation | None:
@@ -136,5 +131,5 @@ def _explain_local_reference(context: NodeContext, reference: Traversal) -> Expl
         return Explanation(caveat, notes(context), shape=values_of(context), plan_failure=find_plan_failure(context))
     if len(reference.steps) > 1 or ends_up_secret(context):
         return Explanation(shape=shape_of(context))
-    code = definition_code(definition, max_length=_MAX_DEFINITION)
+    code = definition_code(definition, max_length=MAX_DEFINITION)
     return Explanation(local_sentence(definition), equivalent=code, shape=shape_of(definition))

@@ -1,5 +1,7 @@
 """A hover quotes the `count` that decides a splat's length, and says what becomes of an old idiom."""
 
+import re
+
 import pytest
 
 from tests.support.editor import Editor
@@ -19,8 +21,10 @@ resource "aws_vpc" "a" { count = var.on ? 1 : 0 }
 resource "aws_subnet" "many" { count = var.n }
 resource "aws_subnet" "three" { count = 3 }
 resource "aws_instance" "web" { count = var.n }
+resource "aws_vpc" "single" {}
 """
 COUNT_OF_A = "`aws_vpc.a` has `count = var.on ? 1 : 0`"
+TRY = "The first argument, or the fallback if the instance doesn't exist or reading it fails"
 LONG_COUNT = " && ".join(f"var.n != {number}" for number in range(12)) + " ? 0 : 1"
 
 
@@ -36,7 +40,7 @@ def hover(tmp_path, marked, files=None):
 
 
 def counts(paragraphs):
-    return [paragraph for paragraph in paragraphs if "count =" in paragraph or "enabled =" in paragraph]
+    return [paragraph for paragraph in paragraphs if re.search("`(count|enabled|for_each) =", paragraph)]
 
 
 def test_the_count_has_its_own_paragraph_below_the_sentence(tmp_path):
@@ -49,10 +53,52 @@ def test_the_count_has_its_own_paragraph_below_the_sentence(tmp_path):
 
 
 def test_try_around_an_instance_is_explained(tmp_path):
-    assert hover(tmp_path, '$0try(aws_vpc.a[0].id, "")') == [
-        "The first argument, or the fallback if the instance doesn't exist or reading it fails",
-        COUNT_OF_A,
-    ]
+    assert hover(tmp_path, '$0try(aws_vpc.a[0].id, "")') == [TRY, COUNT_OF_A]
+
+
+@pytest.mark.parametrize("count", ["1", 'var.token == "sesame" ? 1 : 0', " && ".join(["var.on"] * 60) + " ? 1 : 0"])
+def test_try_is_explained_if_the_count_is_not_quoted(tmp_path, count):
+    files = {"eip.tf": f'resource "aws_eip" "a" {{ count = {count} }}\n'}
+    assert hover(tmp_path, '$0try(aws_eip.a[0].id, "")', files) == [TRY]
+
+
+@pytest.mark.parametrize(
+    "marked",
+    [
+        '$0join(",", try(aws_instance.web[0].security_groups, []))',
+        "$0one(try(aws_instance.web[0].security_groups, []))",
+        '$0try(join(",", try(aws_instance.web[0].security_groups, [])), "")',
+        '$0try(aws_vpc.single.id, "")',
+        '$0try(var.hosts[0].name, "")',
+    ],
+)
+def test_other_calls_do_not_get_the_sentence_for_try(tmp_path, marked):
+    assert TRY not in hover(tmp_path, marked)
+
+
+WRAPS = "The element at that index, which wraps around at the end"
+FIRST_OR = "The first element, or %s if there's none"
+
+
+@pytest.mark.parametrize(
+    ("code", "sentence"),
+    [
+        ('element(concat(aws_vpc.a[*].id, [""]), 0)', FIRST_OR % '`""`'),
+        ("element(coalescelist(aws_vpc.a[*].id, [null]), 0)", FIRST_OR % "`null`"),
+        ('element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id, list("")), 0)', FIRST_OR % '`""`'),
+        ('element(concat(aws_vpc.a[*].id, [sensitive("a")]), 0)', FIRST_OR % "the fallback"),
+        ('element(concat(aws_vpc.a[*].id, [""]), var.n)', WRAPS),
+        ("element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id), 0)", f"{WRAPS}. Fails if the list is empty"),
+        ("element(aws_subnet.many[*].id, var.n)", f"{WRAPS}. Fails if the list is empty"),
+        ('coalescelist(aws_vpc.a[*].id, [""])', "The first list that isn't empty"),
+        (
+            "coalescelist(aws_vpc.a[*].id, aws_subnet.many[*].id)",
+            "The first list that isn't empty. Fails if all are empty",
+        ),
+    ],
+)
+def test_only_a_call_that_can_fail_says_so(tmp_path, code, sentence):
+    assert hover(tmp_path, f"$0{code}")[0] == sentence
 
 
 @pytest.mark.parametrize(
@@ -66,7 +112,9 @@ def test_try_around_an_instance_is_explained(tmp_path):
         '$0join(",", (aws_vpc.a[*].id))',
         '$0element(concat(aws_vpc.a[*].id, [""]), 0)',
         "$0element(aws_vpc.a[*].id, length(aws_subnet.many[*].id))",
-        "$0try(aws_vpc.a[0].id, aws_subnet.many[0].id)",
+        "$0coalescelist(aws_vpc.a[*].id, aws_vpc.a[*].arn)[0]",
+        "$0try(aws_vpc.a[0].id, aws_vpc.single.id)",
+        "$0try(aws_vpc.a[0].id, aws_vpc.a[0].arn)",
         "$0try(one(aws_vpc.a[*].id), null)",
     ],
 )
@@ -84,6 +132,13 @@ def test_where_the_count_is_quoted(tmp_path, marked):
         "$0join(one(aws_vpc.a[*].id), var.hosts[*].name)",
         "$0try(var.hosts[0].name, aws_vpc.a[0].id)",
         "$0concat(var.hosts[*].name, aws_vpc.a[*].id)",
+        # Two blocks decide.
+        "$0element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id), var.n)",
+        '$0element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id, [""]), 0)',
+        "$0coalescelist(aws_vpc.a[*].id, aws_subnet.three[*].id)[0]",
+        '$0join("", aws_vpc.a[*].id, aws_subnet.many[*].id)',
+        '$0try(aws_vpc.a[0].id, aws_subnet.many[0].id, "")',
+        "$0try(aws_vpc.a[0].id, one(aws_subnet.many[*].id))",
     ],
 )
 def test_where_no_count_is_quoted(tmp_path, marked):
@@ -112,6 +167,36 @@ def test_what_is_quoted(tmp_path, body, quoted):
 
 
 @pytest.mark.parametrize(
+    "marked",
+    [
+        "values(aws_eip.a)[$0*].id",
+        "$0values(aws_eip.a)[*].id",
+        "[$0for eip in aws_eip.a : eip.id]",
+        "[$0for eip in values(aws_eip.a) : eip.id]",
+        "$0one(values(aws_eip.a)[*].id)",
+        '$0try(aws_eip.a["web"].id, "")',
+    ],
+)
+def test_where_a_for_each_is_quoted(tmp_path, marked):
+    files = {"eip.tf": 'resource "aws_eip" "a" { for_each = toset(var.hosts[*].name) }\n'}
+    assert counts(hover(tmp_path, marked, files)) == ["`aws_eip.a` has `for_each = toset(var.hosts[*].name)`"]
+
+
+@pytest.mark.parametrize(
+    "for_each",
+    [
+        'toset(["a", "b"])',
+        "{ a = var.n }",
+        f"{{ for host in var.hosts : host.name => host if {LONG_COUNT} == 1 }}",
+        '{ for host in var.hosts : host.name => sensitive("sesame") }',
+    ],
+)
+def test_a_for_each_is_not_quoted_if_its_keys_are_constant_or_it_is_long_or_secret(tmp_path, for_each):
+    files = {"eip.tf": f'resource "aws_eip" "a" {{ for_each = {for_each} }}\n'}
+    assert counts(hover(tmp_path, "values(aws_eip.a)[$0*].id", files)) == []
+
+
+@pytest.mark.parametrize(
     "override", ['{"resource": {"aws_eip": {"a": {"count": "${var.n}"}}}}', '{"locals": {"size": "${var.n}"}}']
 )
 def test_an_overridden_count_is_not_quoted(tmp_path, override):
@@ -132,9 +217,10 @@ MODERN = (
         ('$0concat(aws_vpc.a[*].id, [""])[0]', [MODERN]),
         ("$0element(aws_vpc.a[*].id, 0)", ["This is an old idiom. Its modern form is `aws_vpc.a[0].id`"]),
         (
-            '$0join("", aws_subnet.many[*].id)',
-            ["splat-ls leaves this old idiom as it is, because `join` may get more than one element"],
+            '$0join("", aws_vpc.single[*].id)',
+            ["`splat-ls fix` leaves this old idiom as it is, because `aws_vpc.single` has no `count`"],
         ),
+        ("$0element(aws_subnet.many[*].id, var.n)", []),
         ('$0join(",", aws_subnet.many[*].id)', []),
         ('join("", aws_vpc.a[$0*].id)', []),
     ],
