@@ -114,7 +114,7 @@ def if_several(context: NodeContext, source: Expression, consequence: str) -> st
     block = whole_block(context, source)
     subject = code_span(block.address) if block else "the list"
     if members.count and members.count > 1:
-        return f"{consequence}, since {subject} has {members.count} {members.name}s"
+        return f"{subject} has {members.count} {members.name}s, so {consequence}"
     return f"{consequence} if {subject} has more than one {members.name}, which splat-ls can't rule out"
 
 

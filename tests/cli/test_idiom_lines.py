@@ -34,7 +34,7 @@ OUTPUT = 'output "x" { value = %s }\n'
 READER = 'resource "aws_eip" "x" {\n  count = %s\n  name = element(%s[*].id, count.index)\n}\n'
 MAY_BE_SEVERAL = "if `aws_subnet.many` has more than one instance, which splat-ls can't rule out"
 JOIN_OF_MANY = f"`join` combines several values {MAY_BE_SEVERAL}"
-OTHER_ORDER = "An index could change the order in which resources are created"
+OTHER_ORDER = "could change the order in which resources are created"
 OTHER_COUNT = "It's only rewritten if the splat reads a block with the same `count` expression as this one"
 UNKNOWN_TYPE = "and splat-ls doesn't know the value's type"
 OLD_MODULE = """resource "aws_vpc" "a" { count = "${var.on ? 1 : 0}" }
@@ -63,7 +63,7 @@ def reason(splat_ls, text, files=None):
     ("code", "expected"),
     [
         ('join("", aws_subnet.many[*].id)', JOIN_OF_MANY),
-        ('join("", aws_subnet.two[*].id)', "`join` combines several values, since `aws_subnet.two` has 2 instances"),
+        ('join("", aws_subnet.two[*].id)', "`aws_subnet.two` has 2 instances, so `join` combines several values"),
         ('join("", var.hosts[*].name)', "`join` combines several values if the list has more than one element, which"),
         ('join("", aws_vpc.a[*].id, aws_vpc.off[*].id)', "A `join` is only rewritten if it has one list"),
         ('join("", aws_vpc.a[*].enable_dns_support)', "`join` turns the value into a string, and an index doesn't"),
@@ -79,9 +79,9 @@ def reason(splat_ls, text, files=None):
         ('join("", aws_vpc.single[*].id)', "`aws_vpc.single` has no `count`"),
         ("element(var.disks[*].name, 0)", "The splat's source isn't known to be a list"),
         ("element(var.hosts[*].name, 0)", "The splat's source isn't a `resource` or `data` block"),
-        ('join("", module.net[*].id)', f"{OTHER_ORDER}, since it only waits for one output of `module.net`"),
-        ("element(aws_subnet.many[*].id, 0)", f"{OTHER_ORDER} {MAY_BE_SEVERAL}"),
-        ("element(aws_subnet.two[*].id, 0)", f"{OTHER_ORDER}, since `aws_subnet.two` has 2 instances"),
+        ('join("", module.net[*].id)', f"An index would only wait for one output of `module.net`, which {OTHER_ORDER}"),
+        ("element(aws_subnet.many[*].id, 0)", f"An index {OTHER_ORDER} {MAY_BE_SEVERAL}"),
+        ("element(aws_subnet.two[*].id, 0)", f"`aws_subnet.two` has 2 instances, so an index {OTHER_ORDER}"),
         ("element(aws_vpc.a[*], 0)", "It gives a whole instance instead of an attribute"),
         ('join("", aws_vpc.never[*].id)', "`aws_vpc.never` never has an instance"),
         (
@@ -90,15 +90,15 @@ def reason(splat_ls, text, files=None):
         ),
         ("concat(aws_vpc.a[*].id, var.ids)[0]", "`concat` also gets a list that isn't a splat"),
         ('concat(var.hosts[*].port, tolist([""]))[0]', "`concat` may convert the elements to another type"),
-        ("concat(aws_vpc.a[*].tags, [{}])[0]", "`try` could make the whole list or map unknown until apply"),
-        ("concat(other_thing.a[*].zone, [{}])[0]", "`try` could make the whole list or map unknown until apply"),
+        ("concat(aws_vpc.a[*].tags, [{}])[0]", "`try` could make the whole list or map unknown in a plan"),
+        ("concat(other_thing.a[*].zone, [{}])[0]", "`try` could make the whole list or map unknown in a plan"),
         (
             'concat(other_thing.a[*].zone, [""])[0]',
-            f"`try` could make a list or map unknown until apply, {UNKNOWN_TYPE}",
+            f"`try` could make a whole list or map unknown, {UNKNOWN_TYPE}",
         ),
         (
             "concat(other_thing.a[*].zone, [null])[0]",
-            f"`try` could make a list or map unknown until apply, {UNKNOWN_TYPE}",
+            f"`try` could make a whole list or map unknown, {UNKNOWN_TYPE}",
         ),
         (
             "coalescelist(aws_vpc.a[*].id, [var.token])[0]",
@@ -125,6 +125,7 @@ def test_the_reason_for_an_idiom(splat_ls, code, expected):
         (READER % (6, "aws_subnet.many"), "The index wraps around if `aws_subnet.many` has too few instances, which"),
         (READER % ("var.on ? 1 : 0", "aws_subnet.many"), OTHER_COUNT),
         (READER.replace(".id", ".name") % ("length(var.hosts)", "var.hosts"), OTHER_COUNT),
+        (OUTPUT % "element(aws_subnet.many[*].id, count.index)", OTHER_COUNT),
         (READER % (2, "aws_vpc.single"), "`aws_vpc.single` has no `count`"),
         (
             'data "aws_eip" "x" {\n  count = var.n\n  name = element(aws_subnet.many[*].id, count.index)\n}\n',

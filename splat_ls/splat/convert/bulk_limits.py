@@ -33,7 +33,7 @@ from splat_ls.terraform.semantic.splats import Splat
 _PLACES: Final = frozenset({"resource", "data", "module", "locals", "output", "check"})
 """The top-level blocks in which the plans have been compared. Providers and test files aren't among them."""
 
-_OTHER_ORDER: Final = "an index could change the order in which resources are created"
+_OTHER_ORDER: Final = "could change the order in which resources are created"
 
 
 class Limit(Record):
@@ -212,7 +212,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     context = splat.context
     block = whole_block(context, splat.site.source)
     if block and block.block.type == "module" and index == "0":
-        yield Limit(f"{_OTHER_ORDER}, since it only waits for one output of `{block.address}`")
+        yield Limit(f"an index would only wait for one output of `{block.address}`, which {_OTHER_ORDER}")
     if block is None or block.block.type not in ("resource", "data"):
         yield Limit("the splat's source isn't a `resource` or `data` block")
         return
@@ -221,7 +221,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     if splat.source_value.length == 0:
         yield Limit(f"`{block.address}` never has an instance")
     if index == "0" and not is_switch(context.module, block):
-        yield Limit(if_several(context, splat.site.source, _OTHER_ORDER))
+        yield Limit(if_several(context, splat.site.source, f"an index {_OTHER_ORDER}"))
     # Require a name after the star, because the engines refuse `x[0]["id"]`, but not `element(x[*], 0)["id"]`.
     if not splat.site.each_steps:
         yield Limit("it gives a whole instance instead of an attribute")

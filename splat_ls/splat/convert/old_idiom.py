@@ -35,9 +35,7 @@ from splat_ls.terraform.semantic.splats import Splat, splats
 
 IN_TRY: Final = "a rewrite could change what the `try` or `can` around it catches"
 MAY_NOT_BE_STRING: Final = "`join` turns a number or bool into a string, and splat-ls doesn't know the value's type"
-MAY_BE_COLLECTION: Final = (
-    "`try` could make a list or map unknown until apply, and splat-ls doesn't know the value's type"
-)
+MAY_BE_COLLECTION: Final = "`try` could make a whole list or map unknown, and splat-ls doesn't know the value's type"
 
 
 class OldIdiom(Record):
@@ -158,7 +156,8 @@ def _why_not_own_element(splat: Splat) -> str | None:
         return None
     # Only mention wrapping if the index can pass the end. For example, it's always 0 with `count = var.on ? 1 : 0`.
     reader = context.attribute.owner
-    if block is None or (reader and is_switch(context.module, reader)):
+    is_counted = own_repetition(context, Repetition.COUNT) is not None
+    if block is None or not is_counted or (reader and is_switch(context.module, reader)):
         return "it's only rewritten if the splat reads a block with the same `count` expression as this one"
     return f"the index wraps around if `{block.address}` has too few instances, which splat-ls can't rule out"
 
@@ -226,7 +225,7 @@ def _why_not_first(idiom: OldIdiom, combiner: Call) -> str | None:
     for splat in idiom.splats:
         element = splat.context.value().each
         if element.is_collection or (default and default.is_collection):
-            return "`try` could make the whole list or map unknown until apply"
+            return "`try` could make the whole list or map unknown in a plan"
         # An element of unknown type is assumed to be like its fallback: a string for `""`, but anything for null.
         is_like_fallback = default and default.is_primitive and not element.type.kinds
         if not (seems_scalar(splat) or is_like_fallback):

@@ -229,6 +229,16 @@ def test_the_function_of_an_idiom_gives_its_modern_form_or_the_reason(tmp_path, 
     assert [paragraph for paragraph in hover(tmp_path, marked) if "idiom" in paragraph] == notes
 
 
+def test_the_note_notices_a_new_declaration(tmp_path):
+    write(tmp_path, {"declarations.tf": DECLARATIONS})
+    editor = Editor(tmp_path)
+    file = editor.open("main.tf", 'output "x" { value = concat(aws_vpc.a[*].id, [var.id])[0] }\n')
+    request = {"textDocument": {"uri": file.uri}, "position": {"line": 0, "character": 22}}
+    assert "it reads `var.id`" in editor.ask("textDocument/hover", request)["contents"]["value"]
+    editor.open("variables.tf", 'variable "id" { type = string }\n')
+    assert "Its modern form" in editor.ask("textDocument/hover", request)["contents"]["value"]
+
+
 @pytest.mark.parametrize("code", ['join("", aws_vpc.a[*].id)', 'concat(aws_vpc.a[*].id, [""])[0]'])
 def test_explain_prints_the_same_notes(splat_ls, code):
     splat_ls.write({"main.tf": DECLARATIONS})
