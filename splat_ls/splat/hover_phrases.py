@@ -108,16 +108,6 @@ def condition_clause(condition: NodeContext, *, holds: bool) -> str:
     return f"{code} is true" if holds else f"{code} is false"
 
 
-def if_several(context: NodeContext, source: Expression, consequence: str) -> str:
-    """Says that `consequence` holds if `source` has several elements, and whether splat-ls knows that it has."""
-    members = elements(context, source)
-    block = whole_block(context, source)
-    subject = code_span(block.address) if block else "the list"
-    if members.count and members.count > 1:
-        return f"{subject} has {members.count} {members.name}s, so {consequence}"
-    return f"{consequence} if {subject} has more than one {members.name}, which splat-ls can't rule out"
-
-
 def key_noun(source: Value, name: str | None = None) -> str:
     """Returns the noun for the `k` of `for k, v in source`. For a set, it's "value", because `k` equals `v`."""
     if source.type.kind is Kind.SET:

@@ -32,8 +32,8 @@ module "net" {
 JOIN = 'join("", aws_vpc.a[*].id)'
 OUTPUT = 'output "x" { value = %s }\n'
 READER = 'resource "aws_eip" "x" {\n  count = %s\n  name = element(%s[*].id, count.index)\n}\n'
-MAY_BE_SEVERAL = "if `aws_subnet.many` has more than one instance, which splat-ls can't rule out"
-JOIN_OF_MANY = f"`join` combines several values {MAY_BE_SEVERAL}"
+MAY_BE_SEVERAL = "if `aws_subnet.many` has several instances, which splat-ls can't rule out"
+JOIN_OF_MANY = f"`join` gives more than the first value {MAY_BE_SEVERAL}"
 OTHER_ORDER = "could change the order in which resources are created"
 OTHER_COUNT = "It's only rewritten if the splat reads a block with the same `count` expression as this one"
 UNKNOWN_TYPE = "and splat-ls doesn't know the value's type"
@@ -63,8 +63,14 @@ def reason(splat_ls, text, files=None):
     ("code", "expected"),
     [
         ('join("", aws_subnet.many[*].id)', JOIN_OF_MANY),
-        ('join("", aws_subnet.two[*].id)', "`aws_subnet.two` has 2 instances, so `join` combines several values"),
-        ('join("", var.hosts[*].name)', "`join` combines several values if the list has more than one element, which"),
+        (
+            'join("", aws_subnet.two[*].id)',
+            "`aws_subnet.two` has several instances, so `join` gives more than the first value",
+        ),
+        (
+            'join("", var.hosts[*].name)',
+            "`join` gives more than the first value if the list has several elements, which",
+        ),
         ('join("", aws_vpc.a[*].id, aws_vpc.off[*].id)', "A `join` is only rewritten if it has one list"),
         ('join("", aws_vpc.a[*].enable_dns_support)', "`join` turns the value into a string, and an index doesn't"),
         ('join("", other_thing.a[*].zone)', f"`join` turns a number or bool into a string, {UNKNOWN_TYPE}"),
@@ -81,7 +87,7 @@ def reason(splat_ls, text, files=None):
         ("element(var.hosts[*].name, 0)", "The splat's source isn't a `resource` or `data` block"),
         ('join("", module.net[*].id)', f"An index would only wait for one output of `module.net`, which {OTHER_ORDER}"),
         ("element(aws_subnet.many[*].id, 0)", f"An index {OTHER_ORDER} {MAY_BE_SEVERAL}"),
-        ("element(aws_subnet.two[*].id, 0)", f"`aws_subnet.two` has 2 instances, so an index {OTHER_ORDER}"),
+        ("element(aws_subnet.two[*].id, 0)", f"`aws_subnet.two` has several instances, so an index {OTHER_ORDER}"),
         ("element(aws_vpc.a[*], 0)", "It gives a whole instance instead of an attribute"),
         ('join("", aws_vpc.never[*].id)', "`aws_vpc.never` never has an instance"),
         (

@@ -19,8 +19,14 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.failures.failure_site import failure_sites
 from splat_ls.lint.heuristics.switches import is_switch
-from splat_ls.splat.convert.old_idiom import IN_TRY, MAY_BE_COLLECTION, MAY_NOT_BE_STRING, OldIdiom, seems_scalar
-from splat_ls.splat.hover_phrases import if_several
+from splat_ls.splat.convert.old_idiom import (
+    IN_TRY,
+    MAY_BE_COLLECTION,
+    MAY_NOT_BE_STRING,
+    OldIdiom,
+    if_several,
+    seems_scalar,
+)
 from splat_ls.terraform.index.declaration import called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.providers import schema_of
@@ -221,7 +227,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     if splat.source_value.length == 0:
         yield Limit(f"`{block.address}` never has an instance")
     if index == "0" and not is_switch(context.module, block):
-        yield Limit(if_several(context, splat.site.source, f"an index {_OTHER_ORDER}"))
+        yield Limit(if_several(splat, f"an index {_OTHER_ORDER}"))
     # Require a name after the star, because the engines refuse `x[0]["id"]`, but not `element(x[*], 0)["id"]`.
     if not splat.site.each_steps:
         yield Limit("it gives a whole instance instead of an attribute")

@@ -26,7 +26,6 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Nullness
 from splat_ls.lint.heuristics.instance_keys import has_same_count, own_repetition
 from splat_ls.lint.heuristics.switches import is_switch, names_switch, size_while_on
-from splat_ls.splat.hover_phrases import if_several
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.references import canonical, exact_address, number_of, whole_block
@@ -98,6 +97,16 @@ def why_no_rewrite(idiom: OldIdiom) -> str | None:
     if idiom.is_join:
         return _why_not_only_string(idiom.splats[0])
     return _why_not_first(idiom, idiom.combiner) if idiom.combiner else None
+
+
+def if_several(splat: Splat, consequence: str) -> str:
+    """Says that `consequence` holds if a splat has several elements, and whether splat-ls knows that it has."""
+    block = whole_block(splat.context, splat.site.source)
+    clause = f"`{block.address}` has several instances" if block else "the list has several elements"
+    source = splat.source_value
+    if source.length and source.length > 1 and not source.is_secret:
+        return f"{clause}, so {consequence}"
+    return f"{consequence} if {clause}, which splat-ls can't rule out"
 
 
 def seems_scalar(splat: Splat) -> bool:
@@ -200,7 +209,7 @@ def _why_not_only_string(splat: Splat) -> str | None:
     """Returns why `join("", x[*].a)` may differ from `try(x[0].a, "")`."""
     context = splat.context
     if not names_switch(context, splat.site.source):
-        return if_several(context, splat.site.source, "`join` combines several values")
+        return if_several(splat, "`join` gives more than the first value")
     if context.value().each.type.kind in (Kind.NUMBER, Kind.BOOL):
         return "`join` turns the value into a string, and an index doesn't"
     if not _seems_string(splat):
