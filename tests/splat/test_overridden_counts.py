@@ -4,6 +4,7 @@ import pytest
 
 from splat_ls.lint.fixes.fix import Applicability
 from tests.support.findings import findings_of
+from tests.support.rewrites import menu
 
 DECLARATIONS = """
 variable "on" { default = true }
@@ -41,6 +42,7 @@ variable "on" { type = bool }
 locals { unused = 2 }
 """
 }
+IDIOM_COMMAND = "fix --unsafe --select legacy-idiom"
 READER = 'resource "aws_eip" "reader" {\n  instance = %s\n}\n'
 COUNTED_READER = 'resource "aws_eip" "reader" {\n  count    = %s\n  instance = %s\n}\n'
 REPAIRS = [
@@ -162,3 +164,33 @@ def test_the_search_for_an_override_ends_in_a_cycle(splat_ls):
     text = "locals {\n  a = local.b\n  b = local.a\n}\n" + READER
     files = module(text % "aws_instance.x.*.id[0]", "count = local.a ? 1 : 0", UNRELATED)
     assert fixed(splat_ls, "fix", files) == text % "(aws_instance.x[*].id)[0]"
+
+
+@with_each_override
+@pytest.mark.parametrize("code", ['join(",", X)', 'join("", X)', "element(X, 0)", 'concat(X, [""])[0]'])
+def test_an_idiom_stays(splat_ls, argument, override, code):
+    text = READER % code.replace("X", "aws_instance.x[*].id")
+    assert fixed(splat_ls, IDIOM_COMMAND, module(text, argument, override)) == text
+
+
+@pytest.mark.parametrize(("ours", "theirs"), [("2", "local.size"), ("local.size", "2")])
+def test_an_index_may_wrap_around_without_the_override(splat_ls, ours, theirs):
+    text = COUNTED_READER % (ours, "element(aws_instance.x[*].id, count.index)")
+    splat_ls.write(module(text, f"count = {theirs}", {"override.tf": "locals { size = 2 }\n"}))
+    assert "An override file decides how many instances a block has" in splat_ls(IDIOM_COMMAND).out
+    assert splat_ls.read("main.tf") == text
+
+
+def test_an_override_of_something_else_keeps_no_idiom(splat_ls):
+    files = module(READER % 'join("", aws_instance.x[*].id)', "count = var.on ? 1 : 0", UNRELATED)
+    assert fixed(splat_ls, IDIOM_COMMAND, files) == READER % 'try(aws_instance.x[0].id, "")'
+
+
+@pytest.mark.parametrize(
+    ("code", "count"),
+    [('$0join("", aws_instance.x[*].id)', 1), ("length(aws_instance.x) > 0 $0? aws_instance.x[0].id : null", 0)],
+)
+def test_the_menu_has_no_conversion_that_silently_relies_on_an_override(code, count):
+    titles = [action.title for action in menu(READER % code, module("", "count = var.n", SETS_COUNT))]
+    assert len(titles) == count
+    assert all("relies on an override file" in title for title in titles)
