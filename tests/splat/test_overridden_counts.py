@@ -147,7 +147,7 @@ def test_an_overridden_switch_keeps_its_findings():
 
 
 @pytest.mark.parametrize("argument", ["count = 1", "count = var.on ? 1 : 0"])
-@pytest.mark.parametrize("code", ["aws_instance.x.*.id[0]", "aws_instance.x.id", '"id-${aws_instance.x[*].id}"'])
+@pytest.mark.parametrize("code", ["aws_instance.x.*.id[0]", "try(aws_instance.x.id)", '"id-${aws_instance.x[*].id}"'])
 def test_an_override_of_something_else_changes_no_fix(argument, code):
     text = READER % code
     plain = only_finding(module(text, argument, {}))

@@ -70,7 +70,7 @@ def plan_changes(folder: Path, *options: str) -> dict[str, tuple]:
     changes = {change["address"]: change["change"] for change in plan.get("resource_changes", [])}
     return {
         name: (change["actions"], change.get("after"), change.get("after_unknown"))
-        for name, change in (changes | plan["output_changes"]).items()
+        for name, change in (changes | plan.get("output_changes", {})).items()
         if change["actions"] != ["no-op"]
     }
 

@@ -16,8 +16,9 @@ from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, gue
 from splat_ls.lint.fixes.flat_list import flat_list_fixes
 from splat_ls.lint.fixes.indexes import with_keys, with_moved_index
 from splat_ls.lint.fixes.keep_order import Members, list_fixes, members_of
-from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
+from splat_ls.lint.fixes.nulls import template_uses
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
+from splat_ls.lint.fixes.optional_instance import optional_instance_fixes
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
 from splat_ls.lint.fixes.strings import guessed_strings, string_fixes
 from splat_ls.lint.heuristics.idioms import is_in_empty_join
@@ -26,10 +27,10 @@ from splat_ls.lint.heuristics.late_index import Likelihood, late_index
 from splat_ls.lint.heuristics.late_splat import LateSplat, late_splat
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.index.declaration import Declaration, Repetition
-from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, is_opaque
+from splat_ls.terraform.semantic.references import block_reference, trigger_reference
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
 _MAX_KEYS: Final = 3
@@ -122,9 +123,11 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
         yield from map(alternative, all_elements(skipped, block, each_steps))
 
     if is_optional:
-        yield from _optional_instance(skipped)
+        reference = block_reference(context) or trigger_reference(context)
+        assert reference
+        yield from optional_instance_fixes(reference)
         if context.is_in_string or template_uses(context):
-            # `_optional_instance` has already offered a splat for strings and templates, so don't add a second one.
+            # A string takes no list, and `optional_instance_fixes` has already offered the splat for a template.
             return
     yield from likely_element(context, skipped.collection, steps)
 
@@ -180,35 +183,6 @@ def _readings_of_star(skipped: SkippedKey, block: Declaration | None, late: Late
     yield from map(manual, all_elements(skipped, block, late.steps))
     if late.other_steps:
         yield from map(manual, all_elements(skipped, block, late.other_steps))
-
-
-def _optional_instance(skipped: SkippedKey) -> Iterator[Fix | None]:
-    """Yields the candidates for `x.id`, where `x` has one instance or none."""
-    context = skipped.context
-    first = f"{skipped.collection_code}[0]{skipped.steps_code()}"
-    every = f"{skipped.collection_code}[*]{skipped.steps_code()}"
-    # The usual fix is `one(x[*].id)`, which gives null if `x` has no instance. There are two exceptions:
-    # - Where null fails, as in a string, `one` would gain nothing. So offer the simpler `x[0].id`.
-    #   In a string, also offer `join("", x[*].id)`, which gives "" if `x` has no instance.
-    # - In `try`, null wouldn't trigger the fallback. So offer `x[0].id` first.
-    if context.is_in_string:
-        yield as_unsafe(replace_node(context, first))
-        yield for_update(replace_node(context, f'join("", {every})'))
-    elif null_fails_at(context):
-        # Don't let `--unsafe` apply `x[0].id` in the variables of a template, because some templates do handle null.
-        # For example, `%{ if id != null }` expects null if `x` has no instance, but `x[0].id` would fail instead.
-        fix = replace_node(context, first)
-        yield for_update(fix) if template_uses(context) else as_unsafe(fix)
-    else:
-        if context.enclosing_try:
-            yield as_unsafe(replace_node(context, first))
-        yield as_unsafe(without_brackets(context, every))
-        yield as_unsafe(replace_node(context, f"one({every})"))
-        if lacks_one_function(context.module):
-            # Offer the older idiom for `one`, because the next fix would turn the value into a list.
-            yield replace_node(context, f"try({first}, null)")
-    if template_uses(context):
-        yield guess(replace_node(context, every), "if the template takes a list")
 
 
 def _ends_in_splat(skipped: SkippedKey) -> bool:

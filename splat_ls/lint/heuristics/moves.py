@@ -203,10 +203,10 @@ def _moved_keys(module: Module, address: str) -> dict[int, str]:
     For example, `bastion[0]` may have been merged into `x`, whose own `x[0]` was a web server.
     """
     targets: dict[int | str | None, str | None] = {}
-    for move in module.moves_from(address):
-        _, old_steps = split_address(move.expression("from"))
+    for move in module.moves_naming(address):
+        source, old_steps = split_address(move.expression("from"))
         target, new_steps = split_address(move.expression("to"))
-        if len(old_steps) == 1:
+        if source == address and len(old_steps) == 1:
             old_key = step_name(old_steps[0]) or number_of(old_steps[0])
             stays_in_block = target == address and len(new_steps) == 1
             targets[old_key] = step_name(new_steps[0]) if stays_in_block else None

@@ -211,12 +211,12 @@ class Module:
 
     @property
     def moved_addresses(self) -> AbstractSet[str]:
-        """The addresses for which `moves_from` finds any block."""
+        """The addresses for which `moves_naming` finds any block."""
         self.record(MOVED_ADDRESSES)
         return self.database.sources.index.moves.keys()
 
-    def moves_from(self, address: str) -> Sequence[Block]:
-        """Returns the `moved` blocks whose `from` starts with `address`."""
+    def moves_naming(self, address: str) -> Sequence[Block]:
+        """Returns the `moved` blocks whose `from` or `to` starts with `address`."""
         self.record(move_dependency(address))
         return self.database.sources.index.moves.get(address, ())
 

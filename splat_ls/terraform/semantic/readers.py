@@ -211,12 +211,12 @@ def final_uses(context: NodeContext, passes_on: Callable[[NodeContext], bool] | 
             seen.add(address)
             # A local that selects a part of the value, like `first = local.ids[0]`, is a use itself. Its readers are
             # still followed, because they receive that part.
-            if use.attribute is not context.attribute and _picks_part(use):
+            if use.attribute is not context.attribute and picks_part(use):
                 yield use
             waiting += readers(use.module, address)
 
 
-def _picks_part(reader: NodeContext) -> bool:
+def picks_part(reader: NodeContext) -> bool:
     """Returns whether a node is a reference with more steps after its address."""
     node = reader.unwrapped.node
     return leading_address(node) is not None and exact_address(node) is None

@@ -8,6 +8,7 @@ from typing import Final
 
 from splat_ls.base.record import Record
 from splat_ls.hcl.syntax.nodes import (
+    AttributeStep,
     Call,
     Expression,
     IndexStep,
@@ -26,7 +27,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.syntax.used_names import address_of
 from splat_ls.hcl.value.type import Kind
-from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.splats import Splat
@@ -53,6 +54,11 @@ class BlockReference(Record):
     def instances(self) -> Expression:
         """The traversal up to the key."""
         return prefix(self.node, self.at)
+
+    @property
+    def lacks_index(self) -> bool:
+        """Whether the reference is like `x.id`, although `x` has `count`."""
+        return self.block.repetition is Repetition.COUNT and isinstance(self.key, AttributeStep)
 
     @property
     def is_checked_statically(self) -> bool:

@@ -34,7 +34,7 @@ output "ids" { value = terraform_data.guard[*].id }
         ("coalescelist(terraform_data.new[*].id, terraform_data.existing[*].id)", []),
         ('var.on ? terraform_data.new[0].id : ""', ["Fails when `var.new` is empty and `var.on` is true"]),
         (
-            "[var.on, terraform_data.new[0].id]",
+            "[var.on, upper(terraform_data.new[0].id)]",
             ["Fails when `var.new` is empty: `terraform_data.new` has no instances"],
         ),
         ("element(module.guard.ids, 0)", ["Fails when `var.on` is true: `module.guard.ids` is empty"]),

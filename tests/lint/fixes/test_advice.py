@@ -67,7 +67,7 @@ def disks(for_each, line):
         (disks("var.names", "device_name = var.names"), "disk.value"),
         (local('cidrsubnets("10.0.0.0/8", range(2, 4))'), 'cidrsubnets("10.0.0.0/8", range(2, 4)...)'),
         (local('join("", data.other_thing.off.name)'), "data.other_thing.off[*].name"),
-        (local("upper(data.other_thing.off.name)"), "data.other_thing.off[0].name"),
+        (local('var.on ? upper(data.other_thing.off.name) : ""'), "data.other_thing.off[0].name"),
         (local('join(",", var.names + var.names)'), "concat(var.names, var.names)"),
         (local('join(",", var.any + var.any)'), "concat(var.any, var.any)"),
         (instance("for_each = toset([var.names, keys(var.sites)])"), "flatten([var.names, keys(var.sites)])"),

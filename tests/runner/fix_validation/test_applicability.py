@@ -20,6 +20,10 @@ module "web" {
   source = "./web"
   count  = 2
 }
+moved {
+  from = module.web
+  to   = module.web[0]
+}
 resource "terraform_data" "disk" { count = 1 }
 resource "terraform_data" "net" {}
 locals { result = VALUE }
@@ -108,10 +112,10 @@ CALL = 'module "c" {\nsource = "./c"\nid = terraform_data.disk[0].id\n}\n#- c/ma
         ('resource "terraform_data" "a" { input = terraform_data.disk.id }', False),
         ('resource "terraform_data" "a" { input = toset([terraform_data.disk[0].id]) }', False),
         ('resource "terraform_data" "a" { input = jsonencode({ a = terraform_data.disk[0].id }) }', False),
-        ('resource "terraform_data" "a" { input = coalesce(terraform_data.disk[0].id, "a") }', True),
-        (CALL + 'output "a" { value = var.id }', True),
+        ('resource "terraform_data" "a" { input = coalesce(terraform_data.disk[0].id, "a") }', False),
+        (CALL + 'output "a" { value = var.id }', False),
         (CALL + 'resource "terraform_data" "a" { input = var.id }', False),
-        (CALL + 'resource "terraform_data" "a" { input = var.id != null ? var.id : "a" }', True),
+        (CALL + 'resource "terraform_data" "a" { input = var.id != null ? var.id : "a" }', False),
     ],
 )
 def test_no_resource_gets_null(code, is_applied):

@@ -47,7 +47,7 @@ def test_the_fix_of_a_missing_instance(splat_ls, default, rule, value, replaceme
     splat_ls.write(module_with(default, value))
     assert f"Use `{replacement}`" in splat_ls(f"check --select {rule}").out
     for format_ in ("full", "concise", "json", "github"):
-        has_warning = "(may become sensitive)" in splat_ls(f"check --select {rule} --format {format_}").out
+        has_warning = "may become sensitive)" in splat_ls(f"check --select {rule} --format {format_}").out
         assert has_warning is not is_automatic
     splat_ls(f"fix --unsafe --select {rule}")
     assert (replacement in splat_ls.read("main.tf")) is is_automatic

@@ -76,8 +76,8 @@ module "m" {
 }
 output "a" { value = module.m.numbered[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> update: Use `module.m[*].numbered[0]`
-#> guess: Use `module.m[0].numbered[0]` (only the first)
+#> update: Use `module.m[*].numbered[0]` (may need a `moved` block)
+#> guess: Use `module.m[0].numbered[0]` (only the first; may need a `moved` block)
 #- m/main.tf
 output "numbered" { value = { for i, name in ["a", "b"] : i => name } }
 
@@ -227,11 +227,10 @@ resource "terraform_data" "a" {
   count = var.on ? 1 : 0
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> manual: Use `module.m[count.index].subnets[count.index]`
-#> manual: Use `module.m[0].subnets[count.index]`
-#> unsafe: Use `one(module.m[*].subnets[count.index])`
-#> manual: Use `module.m[*].subnets[count.index]`
-#> manual: Use `module.m[count.index].subnets`
+#> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -263,10 +262,10 @@ resource "terraform_data" "a" {
   count = 2
   input = module.m.subnet[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> manual: Use `module.m[count.index].subnet`
-#> manual: Use `module.m[count.index].subnet[count.index]`
-#> manual: Use `module.m[*].subnet[count.index]`
-#> guess: Use `module.m[0].subnet[count.index]` (only the first)
+#> manual: Use `module.m[count.index].subnet` (may need a `moved` block)
+#> manual: Use `module.m[count.index].subnet[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[*].subnet[count.index]` (may need a `moved` block)
+#> guess: Use `module.m[0].subnet[count.index]` (only the first; may need a `moved` block)
 }
 #- m/main.tf
 output "subnet" { value = ["a", "b"] }
@@ -291,11 +290,11 @@ resource "terraform_data" "a" {
   triggers_replace = module.m[count.index].subnets
   input            = module.m.subnets[count.index]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> manual: Use `one(module.m[*].subnets[count.index])`
-#> manual: Use `module.m[count.index].subnets[count.index]`
-#> manual: Use `module.m[*].subnets[count.index]`
-#> manual: Use `module.m[count.index].subnets`
-#> guess: Use `module.m[0].subnets[count.index]` (only the first)
+#> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -354,9 +353,9 @@ resource "terraform_data" "a" {
 #>               ^^^^^^^^^^^^^^^^^^^ hint fails-when-off: Fails when `var.on` is false: `module.m` has no instances
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> update: Use `one(module.m[*].subnets[count.index])`
-#> manual: Use `module.m[0].subnets[count.index]`
-#> manual: Use `module.m[*].subnets[count.index]`
+#> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
+#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -369,9 +368,8 @@ resource "terraform_data" "a" {
   count = 2
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> unsafe: Use `module.m[0].subnets[count.index]`
-#> unsafe: Use `one(module.m[*].subnets[count.index])`
-#> manual: Use `module.m[*].subnets[count.index]`
+#> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
+#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -401,9 +399,8 @@ module "m" {
 }
 output "a" { value = module.m.subnets[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> unsafe: Use `module.m[0].subnets[0]`
-#> unsafe: Use `one(module.m[*].subnets[0])`
-#> update: Use `module.m[*].subnets[0]`
+#> update: Use `module.m[0].subnets[0]` (may need a `moved` block)
+#> update: Use `module.m[*].subnets[0]` (may need a `moved` block)
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
 
@@ -439,7 +436,6 @@ output "a" { value = var.on ? other_thing.maybe.id[0] : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
 #> manual: Use `other_thing.maybe[0].id`
 #> unsafe: Use `other_thing.maybe[0].id[0]`
-#> manual: Use `one(other_thing.maybe[*].id[0])`
 #> manual: Use `other_thing.maybe[*].id[0]`
 
 output "a" { value = other_thing.two.id[var.size] }
@@ -455,7 +451,6 @@ resource "terraform_data" "a" {
   input = other_thing.shuffle.result[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.shuffle` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.shuffle[0].result[count.index]`
-#> manual: Use `one(other_thing.shuffle[*].result[count.index])`
 #> manual: Use `other_thing.shuffle[*].result[count.index]`
 }
 
@@ -485,6 +480,5 @@ resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
 output "a" { value = var.on ? other_thing.maybe.zone[1] : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.maybe[0].zone[1]`
-#> manual: Use `one(other_thing.maybe[*].zone[1])`
 #> manual: Use `other_thing.maybe[*].zone[1]`
 #> guess: Use `other_thing.maybe[1].zone` (moves the index)

@@ -71,9 +71,9 @@ module "c" {
 }
 output "a" { value = module.c.disk[*].size }
 #>                   ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.c` uses `count`, so it needs an index
-#> manual: Use `module.c[*].disk.size`
-#> manual: Use `module.c[*].disk[*].size`
-#> guess: Use `module.c[0].disk[*].size` (only the first)
+#> manual: Use `module.c[*].disk.size` (may need a `moved` block)
+#> manual: Use `module.c[*].disk[*].size` (may need a `moved` block)
+#> guess: Use `module.c[0].disk[*].size` (only the first; may need a `moved` block)
 #- c/main.tf
 output "disk" { value = { size = 1 } }
 
@@ -83,8 +83,8 @@ module "c" {
 }
 output "a" { value = join(",", module.c.disk[*].size) }
 #>                             ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.c` uses `count`, so it needs an index
-#> manual: Use `module.c[*].disk.size`
-#> guess: Use `module.c[0].disk[*].size` (only the first)
+#> manual: Use `module.c[*].disk.size` (may need a `moved` block)
+#> guess: Use `module.c[0].disk[*].size` (only the first; may need a `moved` block)
 #- c/main.tf
 output "disk" { value = { size = 1 } }
 
@@ -145,8 +145,8 @@ module "c" {
 }
 output "a" { value = flatten(module.c.disk[*].size) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.c` uses `count`, so it needs an index
-#> manual: Use `module.c[*].disk[*].size`
-#> guess: Use `module.c[0].disk[*].size` (only the first)
+#> manual: Use `module.c[*].disk[*].size` (may need a `moved` block)
+#> guess: Use `module.c[0].disk[*].size` (only the first; may need a `moved` block)
 #- c/main.tf
 variable "disk" {
   type    = object({ size = number })
@@ -219,10 +219,10 @@ resource "terraform_data" "a" {
   count = var.size
   input = module.c.disk[*].size
 #>        ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.c` uses `count`, so it needs an index
-#> unsafe: Use `module.c[count.index].disk[*].size`
-#> manual: Use `module.c[*].disk.size`
-#> manual: Use `module.c[*].disk[*].size`
-#> guess: Use `module.c[0].disk[*].size` (only the first)
+#> update: Use `module.c[count.index].disk[*].size` (may need a `moved` block)
+#> manual: Use `module.c[*].disk.size` (may need a `moved` block)
+#> manual: Use `module.c[*].disk[*].size` (may need a `moved` block)
+#> guess: Use `module.c[0].disk[*].size` (only the first; may need a `moved` block)
 }
 #- c/main.tf
 output "disk" { value = { size = 1 } }

@@ -546,8 +546,8 @@ module "child" {
   count  = var.off ? 1 : 0
   id     = terraform_data.off[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `id` takes a string, not a list
-#> unsafe: Use `terraform_data.off[count.index].id`
 #> unsafe: Use `terraform_data.off[0].id`
+#> unsafe: Use `terraform_data.off[count.index].id`
 #> unsafe: Use `one(terraform_data.off[*].id)`
 }
 #- child/main.tf
@@ -611,6 +611,7 @@ module "child" {
   for_each = var.zones
   v        = terraform_data.off.id
 #>           ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.off[0].id`
 }
 #- child/main.tf
 variable "v" { type = string }

@@ -131,7 +131,6 @@ output "a" { value = "http://${terraform_data.one[*].id}:8080" }
 output "a" { value = "http://${terraform_data.one.id}:8080" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> update: Use `join("", terraform_data.one[*].id)`
 
 resource "terraform_data" "this" {
   count = length(terraform_data.three)

@@ -88,7 +88,7 @@ resource "aws_iam_role_policy_attachment" "this" { policy_arn = element(terrafor
 
 resource "terraform_data" "this" { input = terraform_data.off[0].id }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one(terraform_data.off[*].id)`
+#> manual: Use `one(terraform_data.off[*].id)` (if it's optional)
 
 ### Nothing catches the last argument of `try`
 resource "terraform_data" "other" { count = var.off ? 1 : 0 }

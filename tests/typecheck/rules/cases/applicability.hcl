@@ -17,7 +17,6 @@ output "a" { value = try(terraform_data.three.id, []) }
 locals { a = can(terraform_data.one.id) }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> unsafe: Use `one(terraform_data.one[*].id)`
 #> manual: Use `terraform_data.one[*].id`
 
 locals { a = try(terraform_data.site[*], []) }
@@ -29,7 +28,6 @@ locals { a = try(terraform_data.site[*], []) }
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].input`
-#> unsafe: Use `one(terraform_data.one[*].input)`
 #> manual: Use `terraform_data.one[*].input`
 
 locals { a = try(var.hosts.name, {}) }
@@ -125,7 +123,8 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #> unsafe: Use `values(terraform_data.user)[*].id`
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
-#>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
+#>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `concat([terraform_data.user[*].id], terraform_data.off[*].id)` for the whole list
 
 ### One element of a `for_each` gets another shape
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.id }, b = { id = "b" } } }
@@ -136,7 +135,6 @@ resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.i
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.one.id }, b = { id = "b" } } }
 #>                                                         ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> unsafe: Use `one(terraform_data.one[*].id)`
 #> manual: Use `terraform_data.one[*].id`
 
 resource "terraform_data" "this" {
@@ -308,9 +306,8 @@ resource "aws_instance" "this" {
 resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 locals { a = [for name in var.names : aws_instance.maybe.tags] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.maybe` uses `count`, so it needs an index
-#> update: Use `one(aws_instance.maybe[*].tags)`
+#> manual: Use `aws_instance.maybe[0].tags`
 #> update: Use `aws_instance.maybe[*].tags`
-#> guess: Use `aws_instance.maybe[0].tags` (only the first)
 
 ### In a loop, a key may be missing unless the use clearly takes a list
 locals { a = [for name in var.names : keys(terraform_data.site.id)] }
@@ -516,15 +513,14 @@ resource "aws_instance" "web" {
   security_groups = [terraform_data.role.id]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
 #> update: Use `terraform_data.role[*].id` without the brackets
-#> update: Use `one(terraform_data.role[*].id)`
-#> guess: Use `terraform_data.role[0].id` (only the first)
+#> unsafe: Use `terraform_data.role[0].id`
 }
 resource "aws_instance" "this" { ami = terraform_data.role.id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> update: Use `one(terraform_data.role[*].id)`
-#> guess: Use `terraform_data.role[0].id` (only the first)
+#> manual: Use `terraform_data.role[0].id`
+#> manual: Use `one(terraform_data.role[*].id)` (if it's optional)
 output "role" { value = terraform_data.role.id }
 #>                      ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
 #> unsafe: Use `one(terraform_data.role[*].id)`
+#> manual: Use `terraform_data.role[0].id`
 #> update: Use `terraform_data.role[*].id`
-#> guess: Use `terraform_data.role[0].id` (only the first)

@@ -46,8 +46,8 @@ locals { loop = !local.loop }
 resource "terraform_data" "few" { count = local.loop ? 1 : 0 }
 resource "aws_instance" "this" { ami = terraform_data.few.id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> update: Use `one(terraform_data.few[*].id)`
-#> guess: Use `terraform_data.few[0].id` (only the first)
+#> manual: Use `terraform_data.few[0].id`
+#> manual: Use `one(terraform_data.few[*].id)` (if it's optional)
 
 locals { loop = [local.loop] }
 resource "terraform_data" "few" { for_each = local.loop }
@@ -93,13 +93,12 @@ locals {
   a = local.first ? terraform_data.few.id : null
 #>                  ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `one(terraform_data.few[*].id)`
 #> unsafe: Use `terraform_data.few[*].id`
   b = local.second ? terraform_data.few.id : null
 #>                   ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
+#> unsafe: Use `terraform_data.few[0].id`
 #> unsafe: Use `one(terraform_data.few[*].id)`
 #> unsafe: Use `terraform_data.few[*].id`
-#> guess: Use `terraform_data.few[0].id` (only the first)
 }
 
 ### Too many arguments

@@ -14,6 +14,7 @@ module "child" {
   source = "./child"
   a      = false
 #>         ^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
+#> There, use `concat([var.b], terraform_data.this[*].id)` for the whole list
   b      = false
 }
 #- child/main.tf
@@ -413,6 +414,7 @@ module "child" {
   source = "./child"
   on     = false
 #>         ^^^^^ warning fails-by-default: This makes the module's `check` fail: `terraform_data.this` is empty
+#> There, use `one(terraform_data.this[*].id)` (if it's optional)
 }
 #- child/main.tf
 variable "on" { default = true }

@@ -63,14 +63,17 @@ resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 
 ### A missing instance among other values, where a null would go unnoticed
 variable "extra" { default = [] }
 locals { a = [var.extra, terraform_data.off[0].id] }
-#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
+#>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `concat([var.extra], terraform_data.off[*].id)` for the whole list
 
 module "remote" { source = "example/remote/any" }
 locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
-#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
+#>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `concat([module.remote.id, module.missing.id], terraform_data.off[*].id)` for the whole list
 
 locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
-#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
+#>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
+#> manual: Use `concat([pair[0]], terraform_data.off[*].id)` for the whole list
 
 ### Fixes for an instance that doesn't exist by default
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }

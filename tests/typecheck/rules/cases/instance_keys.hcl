@@ -17,10 +17,9 @@ resource "terraform_data" "this" {
   count = var.on ? 1 : 0
   input = [terraform_data.maybe.id]
 #>         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.maybe[count.index].id`
 #> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `terraform_data.maybe[count.index].id`
 #> manual: Use `terraform_data.maybe[*].id` without the brackets
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
 }
 
 locals { a = [for key, site in var.sites : upper(terraform_data.site.id)] }
@@ -147,8 +146,8 @@ resource "aws_instance" "this" { ami = terraform_data.few.id }
 
 locals { a = "id-${terraform_data.maybe.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> update: Use `join("", terraform_data.maybe[*].id)`
+#> manual: Use `length(terraform_data.maybe) > 0 ? "id-${terraform_data.maybe[0].id}" : null` for the whole string
+#> manual: Use `terraform_data.maybe[0].id`
 
 locals { a = "id-${terraform_data.maybe[*].id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
@@ -402,7 +401,6 @@ resource "terraform_data" "few" { count = var.name == "" || var.on ? 0 : 1 }
 locals { a = var.name != "" && !var.on ? terraform_data.few.id : null }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `one(terraform_data.few[*].id)`
 #> unsafe: Use `terraform_data.few[*].id`
 
 ### Terraform 0.11 took a bool as `count`
@@ -411,14 +409,14 @@ resource "terraform_data" "few" { count = "${var.create}" }
 #>                                           ^^^^^^^^^^ warning type-mismatch: With the default of `var.create`, `count` takes a number, not a bool
 locals { a = "id-${terraform_data.few.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.few[0].id`
-#> update: Use `join("", terraform_data.few[*].id)`
+#> manual: Use `length(terraform_data.few) > 0 ? "id-${terraform_data.few[0].id}" : null` for the whole string
+#> manual: Use `terraform_data.few[0].id`
 
 ### Only `join("", …)` of a switch is the old idiom for one instance
 locals { a = coalesce("", terraform_data.maybe.id) }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> guess: Use `terraform_data.maybe[0].id` (only the first)
+#> manual: Use `terraform_data.maybe[0].id`
 
 resource "terraform_data" "this" {
   count = 2
@@ -602,9 +600,8 @@ module "child" {
 }
 locals { a = module.child.count }
 #>           ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` uses `count`, so it needs an index
-#> unsafe: Use `module.child[0].count`
-#> unsafe: Use `one(module.child[*].count)`
-#> unsafe: Use `module.child[*].count`
+#> update: Use `module.child[0].count` (may need a `moved` block)
+#> update: Use `module.child[*].count` (may need a `moved` block)
 #- child/main.tf
 output "count" { value = 3 }
 

@@ -11,15 +11,17 @@ output "a" { value = templatefile("a.tftpl", { id = local.id }) }
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.maybe.id }) }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> update: Use `terraform_data.maybe[0].id`
+#> manual: Use `terraform_data.maybe[0].id`
 #> guess: Use `terraform_data.maybe[*].id` (if the template takes a list)
 
 output "a" { value = templatefile("a.tftpl", { id = terraform_data.off.id }) }
 #>                                                  ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> manual: Use `terraform_data.off[0].id` (fails while that block is off)
 #> guess: Use `terraform_data.off[*].id` (if the template takes a list)
 
 locals { id = terraform_data.off.id }
 #>            ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
+#> manual: Use `terraform_data.off[0].id` (fails while that block is off)
 #> guess: Use `terraform_data.off[*].id` (if the template takes a list)
 output "a" { value = templatefile("a.tftpl", { id = local.id }) }
 
@@ -36,6 +38,7 @@ output "a" { value = var.off ? templatefile("a.tftpl", { id = local.id }) : "" }
 locals { id = terraform_data.maybe.id }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `terraform_data.maybe[0].id`
 #> guess: Use `terraform_data.maybe[*].id` (if the template takes a list)
 output "a" { value = var.on ? templatefile("a.tftpl", { id = local.id }) : "" }
 
@@ -51,12 +54,11 @@ output "a" { value = templatefile("a.tftpl", { ids = [terraform_data.off[0].id] 
 output "a" { value = templatefile("a.tftpl", { ids = [terraform_data.maybe.id] }) }
 #>                                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> manual: Use `terraform_data.maybe[*].id` without the brackets
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> guess: Use `terraform_data.maybe[0].id` (only the first)
+#> manual: Use `terraform_data.maybe[0].id`
 
 output "a" { value = templatefile("a.tftpl", { json = jsonencode({ id = terraform_data.off[0].id }) }) }
 #>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one(terraform_data.off[*].id)`
+#> manual: Use `one(terraform_data.off[*].id)` (if it's optional)
 
 ### Strings and most functions refuse null, too
 output "a" { value = "id-${terraform_data.maybe[*].id}" }

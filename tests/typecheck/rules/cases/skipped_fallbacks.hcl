@@ -13,7 +13,7 @@ locals { a = try(terraform_data.site.id, var.names) }
 locals { a = [for name in var.names : try(terraform_data.maybe.id, name)] }
 #>                                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)` (skips the fallback)
+#> manual: Use `one(terraform_data.maybe[*].id)` (if it's optional; skips the fallback)
 #> manual: Use `terraform_data.maybe[*].id` (skips the fallback)
 
 ### A fix that needs a second one
@@ -25,7 +25,6 @@ locals { a = upper(try(terraform_data.site[*].id, var.names)) }
 locals { a = try(terraform_data.one.id, "none") }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> manual: Use `one(terraform_data.one[*].id)`
 #> manual: Use `terraform_data.one[*].id`
 
 resource "terraform_data" "a" { count = var.on ? 3 : 1 }
@@ -38,7 +37,6 @@ locals { a = try(terraform_data.a.id, var.names) }
 locals { a = var.on ? try(terraform_data.maybe.id, var.any) : null }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)`
 #> manual: Use `terraform_data.maybe[*].id`
 
 ### Only the next argument of `try` counts

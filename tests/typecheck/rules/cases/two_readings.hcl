@@ -195,7 +195,8 @@ resource "terraform_data" "lists" {
 locals { a = one(terraform_data.lists.input.ips) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
 #> manual: Use `terraform_data.lists[*].input.ips`
-#> unsafe: Use `terraform_data.lists[0].input.ips`
+#> manual: Use `length(terraform_data.lists) > 0 ? one(terraform_data.lists[0].input.ips) : null` for the whole call
+#> manual: Use `terraform_data.lists[0].input.ips`
 
 ### `length` may count the instances of a switch
 resource "terraform_data" "lists" {

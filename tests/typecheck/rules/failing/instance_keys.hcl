@@ -11,7 +11,7 @@ resource "terraform_data" "policy" {
 
 resource "terraform_data" "attachment" {
   count = var.audit ? 1 : 0
-  input = terraform_data.policy.id # becomes terraform_data.policy[count.index].id
+  input = terraform_data.policy.id # becomes terraform_data.policy[0].id
 }
 
 ### Networks and their cards share the same map
@@ -85,7 +85,7 @@ resource "terraform_data" "gate" {
 }
 
 output "id" {
-  value = upper(terraform_data.gate.id) # becomes upper(terraform_data.gate[0].id)
+  value = terraform_data.gate.id # becomes one(terraform_data.gate[*].id)
 }
 
 ### Index beyond count

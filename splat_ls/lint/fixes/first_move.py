@@ -1,0 +1,71 @@
+"""Decides whether a block that has just got its `count` needs a `moved` block from `x` to `x[0]`, and writes it.
+
+Both engines move a resource to `[0]` by themselves, unless a `moved` block names that resource.
+Terraform never does so for a module call, and replaces all resources of the module instead.
+The move does no harm if the block already had its `count`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from enum import Enum
+
+from splat_ls.base.span import Span, TextEdit
+from splat_ls.hcl.syntax.nodes import AttributeStep, Step
+from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.index.file_names import is_linted
+from splat_ls.terraform.module.module import Module
+from splat_ls.terraform.module.required_version import lacks_moved_blocks
+from splat_ls.terraform.semantic.overridden_counts import has_overridden_count
+from splat_ls.terraform.semantic.references import exact_address, number_of, split_address
+
+
+class FirstMove(Enum):
+    """Whether a block needs a move from `x` to `x[0]`."""
+
+    UNNEEDED = "the block has no state, the engines move it by themselves, or the move is already there"
+    NEEDED = "the block would be replaced without the move"
+    IN_DOUBT = "the block may be replaced, but only the author can prevent that"
+
+
+def first_move(module: Module, block: Declaration) -> FirstMove:
+    if block.block.type not in ("resource", "module"):
+        return FirstMove.UNNEEDED
+    for move in module.moves_naming(block.address):
+        target, steps = split_address(move.expression("to"))
+        is_to_first = target == block.address and [number_of(step) for step in steps] == [0]
+        if is_to_first and exact_address(move.expression("from")) == block.address:
+            return FirstMove.UNNEEDED
+    sources = list(moved_steps(module, block, "from"))
+    targets = list(moved_steps(module, block, "to"))
+    if block.block.type == "resource" and not sources and not targets:
+        return FirstMove.UNNEEDED
+    # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
+    # For example, the new move makes a cycle with a move from `module.x.r` to `module.x[0].r`.
+    names_instance = any(steps and not isinstance(steps[0], AttributeStep) for steps in (*sources, *targets))
+    if names_instance or not all(sources):
+        return FirstMove.IN_DOUBT
+    is_editable = is_linted(block.path) and not block.is_broken
+    if not is_editable or lacks_moved_blocks(module) or has_overridden_count(module, block):
+        return FirstMove.IN_DOUBT
+    return FirstMove.NEEDED
+
+
+def moved_steps(module: Module, block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
+    """Yields the steps after the address of `block` in each `from`, or in each `to`, that starts with that address."""
+    for move in module.moves_naming(block.address):
+        address, steps = split_address(move.expression(argument))
+        if address == block.address:
+            yield steps
+
+
+def move_edit(module: Module, block: Declaration) -> TextEdit:
+    """Returns the edit that adds the move below `block`. Its offsets count from the start of the block's file."""
+    text = block.section.text
+    move = f"\nmoved {{\n  from = {block.address}\n  to   = {block.address}[0]\n}}\n"
+    if not text.endswith("\n"):
+        move = f"\n{move}"
+    if "\r\n" in text:
+        move = move.replace("\n", "\r\n")
+    end = module.files[block.path].start_of[block.section] + len(text)
+    return TextEdit(Span(end, end), move)
