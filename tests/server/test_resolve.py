@@ -78,6 +78,30 @@ def test_client_that_cannot_resolve_the_command_is_told_what_is_left(tmp_path):
     assert editor.message_types == [MessageType.Warning]
 
 
+OPTIONAL = 'resource "aws_eip" "a" { count = var.on ? 1 : 0 }\n'
+KEYLESS = 'output "a" { value = aws_eip.a.id }\noutput "b" { value = aws_eip.a.public_ip }\n'
+
+
+@pytest.mark.parametrize("resolved", [["edit"], ["edit", "command"]])
+@pytest.mark.parametrize(("other", "reminds"), [("", False), ('output "c" { value = aws_eip.a["a"].id }\n', True)])
+def test_a_new_count_only_gets_the_reminder_if_any_file_shows_keys(tmp_path, resolved, other, reminds):
+    write(tmp_path, {"other.tf": other})
+    support = {**LITERALS, "dataSupport": True, "resolveSupport": {"properties": resolved}}
+    editor = Editor(tmp_path, text_document={"codeAction": support})
+    (offered,) = updates(editor.open("main.tf", OPTIONAL + KEYLESS))
+    command = editor.ask("codeAction/resolve", offered).get("command")
+    messages = editor.messages + (command["arguments"] if command else [])
+    assert ["`moved` blocks" in message for message in messages] == [True] * reminds
+
+
+def test_the_light_bulb_offers_the_move_for_a_single_reference(editor):
+    call = 'module "a" {\n  source = "example/a/aws"\n  count  = var.on ? 1 : 0\n}\n'
+    file = editor.open("main.tf", call + 'resource "aws_eip" "b" { instance = module.a.id }\n')
+    (offered,) = updates(file, file.text.index("a.id"))
+    assert offered["title"] == "Update all references to `module.a`, and add a `moved` block"
+    assert "  to   = module.a[0]\n" in file.after(editor.ask("codeAction/resolve", offered))
+
+
 async def test_the_reminder_is_a_warning(tmp_path):
     editor = Editor(tmp_path, text_document=RESOLVING)
     (offered,) = updates(editor.open("main.tf", BLOCK + IDS + IPS))
