@@ -27,9 +27,21 @@ const CONVERTED = `variable "on" { type = bool }
 resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
 output "id" { value = try(aws_vpc.main[0].id, "") }
 output "arn" { value = try(aws_vpc.main[0].arn, "") }`;
+/** The names are as long as those in public modules. */
+const LONG_IDIOMS = `variable "enabled" { type = bool }
+variable "transit_gateway_vpc_attachment_appliance_mode_support_for_secondary_region_enabled" { type = bool }
+resource "aws_elasticache_replication_group" "default" {
+  count = var.enabled && var.transit_gateway_vpc_attachment_appliance_mode_support_for_secondary_region_enabled ? 1 : 0
+}
+resource "aws_ec2_transit_gateway_route_table_association" "secondary_region" { count = 3 }
+id = join("", aws_elasticache_replication_group.default[*].id)
+arn = element(concat(aws_elasticache_replication_group.default[*].arn, [""]), 0)
+first = element(aws_ec2_transit_gateway_route_table_association.secondary_region[*].id, 0)`;
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
+/** A common phone, without the room that its browser's bars take. */
+const WIDER_PHONE = { ...PHONE, viewport: { width: 390, height: 664 } };
 /** For the tests that don't need Python, which takes seconds to start. */
 const NO_SERVER = { files: { "snapshot.bin": (route) => route.abort() } };
 
@@ -190,6 +202,24 @@ async function holdFindings(opened) {
     return { release };
   });
   return () => hold.evaluate(({ release }) => release());
+}
+
+/** Returns the texts in an element that stick out of its sides, or out of the screen. */
+function overflowingTexts(locator) {
+  return locator.evaluate((box) => {
+    const left = Math.max(box.getBoundingClientRect().left, 0);
+    const right = Math.min(box.getBoundingClientRect().right, document.documentElement.clientWidth);
+    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
+    const overflowing = [];
+    while (texts.nextNode()) {
+      const range = new Range();
+      range.selectNode(texts.currentNode);
+      if ([...range.getClientRects()].some((line) => line.left < left || line.right > right)) {
+        overflowing.push(range.toString());
+      }
+    }
+    return overflowing;
+  });
 }
 
 /** Stops the page's timers, so that the address stays as it is. */
@@ -1017,6 +1047,17 @@ test("on a phone, the explanation of a tapped splat is in view", async (context)
   assert.ok(sentence.y >= side.y, "The explanation is above the panel.");
   assert.ok(sentence.y + sentence.height <= PHONE.viewport.height, "The explanation is below the screen.");
 });
+
+for (const [screen, viewport] of Object.entries({ "a narrow screen": WIDER_PHONE.viewport, "a desktop": { width: 1280, height: 720 } })) {
+  test(`on ${screen}, long code wraps in the panel and the tooltip`, async (context) => {
+    const own = await openOwnPage(context, linkTo(LONG_IDIOMS), { device: { viewport } });
+    await own.locator("#here", { hasText: "secondary_region_enabled" }).waitFor();
+    assert.deepEqual(await overflowingTexts(own.locator("aside")), []);
+    await own.locator(".explained").hover();
+    const tooltip = own.locator(".cm-tooltip", { hasText: "secondary_region_enabled" });
+    assert.deepEqual(await overflowingTexts(tooltip), []);
+  });
+}
 
 test("the panel keeps its scroll position when a finding arrives", async () => {
   await setText(page, Array.from({ length: 40 }, (_, number) => `a${number} = var.a.*.id\n`).join(""));
