@@ -10,6 +10,10 @@ import pytest
 from editors.web.python.playground import Playground
 
 EXAMPLES = Path(__file__).parents[2] / "editors" / "web" / "examples"
+VPCS = """variable "on" { type = bool }
+resource "aws_vpc" "one" { count = var.on ? 1 : 0 }
+resource "aws_vpc" "many" { count = 3 }
+"""
 
 
 def last_answer(text, *requests):
@@ -29,6 +33,17 @@ def last_answer(text, *requests):
 def findings(text: str, field: str = "code") -> list[tuple[int, str]]:
     """Returns the line and one field of each diagnostic."""
     return [(each["range"]["start"]["line"], each[field]) for each in last_answer(text)["params"]["diagnostics"]]
+
+
+def staying_idioms(text):
+    """Returns the code of each idiom that stays. An idiom has to be on one line."""
+    found = []
+    for idiom in last_answer(text)["params"]["stayingIdioms"]:
+        start = idiom["range"]["start"]
+        end = idiom["range"]["end"]
+        line = text.split("\n")[start["line"]].encode("utf-16-le")
+        found.append(line[2 * start["character"] : 2 * end["character"]].decode("utf-16-le"))
+    return found
 
 
 @pytest.mark.parametrize(
@@ -81,6 +96,28 @@ def test_syntax_errors(text, line, reason):
 )
 def test_examples_of_type_errors(name, code):
     assert [found for _, found in findings((EXAMPLES / f"{name}.tf").read_text("utf-8"))] == [code]
+
+
+@pytest.mark.parametrize(
+    ("code", "expected"),
+    [
+        ('a = join("", aws_vpc.one[*].id)', []),
+        ('a = join("", aws_vpc.many[*].id)', ['join("", aws_vpc.many[*].id)']),
+        ('a = join("", aws_vpc.many[*].id) # splat-ls: ignore[legacy-idiom]', []),
+        ('a = 1\r\n["😀", element(aws_vpc.many[*].id, 0)]\r\n', ["element(aws_vpc.many[*].id, 0)"]),
+        ('a = concat(aws_vpc.many[*].id, [""])[0] != ""', ['concat(aws_vpc.many[*].id, [""])[0]']),
+    ],
+)
+def test_idioms_that_stay(code, expected):
+    assert staying_idioms(VPCS + code) == expected
+
+
+def test_the_reasons_are_those_that_fix_prints(splat_ls):
+    text = (EXAMPLES / "16-modernize-old-idioms.tf").read_text("utf-8")
+    splat_ls.write({"main.tf": text})
+    [idiom] = last_answer(text)["params"]["stayingIdioms"]
+    ran = splat_ls("fix --unsafe --select legacy-idiom")
+    assert idiom["reason"].lower() in (ran.out + ran.err).lower()
 
 
 def test_no_hover_names_a_line_of_an_added_block():

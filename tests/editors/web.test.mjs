@@ -37,6 +37,20 @@ resource "aws_ec2_transit_gateway_route_table_association" "secondary_region" { 
 id = join("", aws_elasticache_replication_group.default[*].id)
 arn = element(concat(aws_elasticache_replication_group.default[*].arn, [""]), 0)
 first = element(aws_ec2_transit_gateway_route_table_association.secondary_region[*].id, 0)`;
+const EIGHT_IDIOMS = `variable "on" { type = bool }
+resource "aws_vpc" "main" { count = var.on ? 1 : 0 }
+resource "aws_subnet" "private" { count = 2 }
+resource "aws_instance" "web" {
+  count     = 3
+  subnet_id = element(aws_subnet.private[*].id, count.index)
+}
+a = join("", aws_vpc.main[*].id)
+b = join("", aws_subnet.private[*].id)
+c = join("", aws_vpc.main[*].arn)
+d = element(aws_subnet.private[*].id, 0)
+e = element(concat(aws_vpc.main[*].id, [""]), 0)
+f = join("", aws_vpc.missing[*].id)
+g = coalescelist(aws_vpc.main[*].arn, [""])[0]`;
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
@@ -204,6 +218,14 @@ async function holdFindings(opened) {
   return () => hold.evaluate(({ release }) => release());
 }
 
+const stayingIdiomsOf = (opened) => opened.locator("#all h2:has-text('converted automatically') + ol button");
+
+/** Returns the line and the reason of each listed idiom that stays. */
+async function stayingIdioms(opened) {
+  const entries = await stayingIdiomsOf(opened).allInnerTexts();
+  return entries.map((entry) => entry.split("\n"));
+}
+
 /** Returns the texts in an element that stick out of its sides, or out of the screen. */
 function overflowingTexts(locator) {
   return locator.evaluate((box) => {
@@ -308,6 +330,45 @@ test("a click converts the old idioms, and one Undo restores them", async (conte
   await waitForText(own, CONVERTED);
   await buttonOf(own, "Undo").click();
   await waitForText(own, IDIOMS);
+});
+
+test("the idioms that stay are listed with their reasons, also after converting the file", async (context) => {
+  const own = await openOwnPage(context, "");
+  await pasteOverAll(own, EIGHT_IDIOMS);
+  await own.locator("#all h2", { hasText: "4 old idioms aren't converted automatically" }).waitFor();
+  const listed = await stayingIdioms(own);
+  assert.deepEqual(listed.map(([line]) => line), ["6", "9", "11", "13"]);
+  assert.equal(new Set(listed.map(([, reason]) => reason)).size, 4);
+
+  await own.locator("#all button", { hasText: "is an old idiom" }).first().click();
+  await own.getByRole("button", { name: "Convert old idioms in this file" }).press("Enter");
+  await own.locator(".cm-line", { hasText: "g = try(" }).waitFor();
+  await own.locator("#all h2", { hasText: /^(No findings|1 finding)$/ }).waitFor();
+  assert.deepEqual(await stayingIdioms(own), listed);
+
+  await stayingIdiomsOf(own).first().click();
+  await own.locator("#here", { hasText: listed[0][1] }).waitFor();
+});
+
+test("the list of idioms that stay follows edits", async (context) => {
+  const own = await openOwnPage(context, linkTo(EIGHT_IDIOMS));
+  await stayingIdiomsOf(own).first().waitFor();
+  const lines = async () => (await stayingIdioms(own)).map(([line]) => line);
+  await editorOf(own).press("ControlOrMeta+Home");
+  await own.keyboard.press("Enter");
+  assert.deepEqual(await lines(), ["7", "10", "12", "14"]);
+  await setText(own, EIGHT_IDIOMS.replace("count     = 3", "count     = 2"));
+  await own.locator("#all h2", { hasText: "3 old idioms" }).waitFor();
+  assert.deepEqual(await lines(), ["9", "11", "13"]);
+  await pickExample(own, "Get all ids");
+  assert.deepEqual(await lines(), []);
+});
+
+test("the example of old idioms has one that stays", async () => {
+  await pickExample(page, "Modernize old idioms");
+  await page.locator("#all h2", { hasText: "2 findings" }).waitFor();
+  await page.locator("#all h2", { hasText: "1 old idiom isn't converted automatically" }).waitFor();
+  assert.match(await stayingIdiomsOf(page).innerText(), /wrap/);
 });
 
 test("an example, a fix and Undo get no verdict until the check has finished", async (context) => {

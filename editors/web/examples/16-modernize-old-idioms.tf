@@ -18,3 +18,14 @@ output "vpc_id" {
 output "vpc_arn" {
   value = element(concat(aws_vpc.main[*].arn, [""]), 0)
 }
+
+resource "aws_subnet" "private" {
+  count = 2
+}
+
+# This idiom stays, because it spreads three hosts over two subnets.
+resource "aws_instance" "web" {
+  count = 3
+
+  subnet_id = element(aws_subnet.private[*].id, count.index)
+}

@@ -2,24 +2,39 @@
 
 The server gets a module in which each top-level attribute or expression has a block around it. Those blocks have lines
 of their own, so only line numbers differ between the page and the server.
+
+The page also lists the old idioms that stay, which the server doesn't report because they aren't findings.
+They come with the diagnostics of a text that has just been opened, in the field `stayingIdioms`.
 """
 
 from __future__ import annotations
 
 import json
+import logging
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from splat_ls.base.document import Document, Encoding
+from splat_ls.base.span import Offset, Span
 from splat_ls.hcl.syntax.lexer import INVALID, Token, lex
 from splat_ls.hcl.syntax.parser import parse_expression
+from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.syntax.why_unparsable import why_unparsable
+from splat_ls.ide.cursor import contexts_at
+from splat_ls.ide.idioms_in_file import idioms_in_file
 from splat_ls.server.connection import Connection
+from splat_ls.splat.convert.modernize import modern_idiom
+from splat_ls.terraform.module.module import Module
+from splat_ls.workspace.workspace import Workspace
+
+logger = logging.getLogger(__name__)
 
 _HEADER = re.compile(r"IDENT( IDENT| STRING)* LBRACE")
 _FULL_SYNC = 1
+_PATH = "/playground/main.tf"
+"""A path in a folder that doesn't exist, so that the text is a module of its own."""
 
 
 class Playground:
@@ -29,6 +44,7 @@ class Playground:
         self._send = send
         self._connection = Connection(self._answer)
         self._pasted = PastedText("")
+        self._staying_idioms: list[dict[str, object]] | None = None
 
     def receive(self, text: str) -> None:
         message = _with_lines(text, self._pasted.module_line)
@@ -36,7 +52,18 @@ class Playground:
             case {"textDocument": {"text": _} as content} | {"contentChanges": [content]}:
                 self._pasted = PastedText(content["text"])
                 content["text"] = self._pasted.module
+                # Don't look for idioms after each key, because the page reopens the text once typing has ended.
+                is_opened = message["method"] == "textDocument/didOpen"
+                self._staying_idioms = self._find_staying_idioms() if is_opened else None
         self._connection.receive(json.dumps(message))
+
+    def _find_staying_idioms(self) -> list[dict[str, object]]:
+        try:
+            return list(self._pasted.staying_idioms())
+        except Exception:
+            # Only lose the list, because an exception would stop the page's server.
+            logger.exception("Failed to list the old idioms")
+            return []
 
     def _answer(self, text: str) -> None:
         message = _with_lines(text, self._pasted.page_line)
@@ -49,6 +76,7 @@ class Playground:
                 message["result"] = None
             case {"params": {"diagnostics": diagnostics}}:
                 message["params"]["diagnostics"] = self._pasted.for_page(diagnostics)
+                message["params"]["stayingIdioms"] = self._staying_idioms
         self._send(json.dumps(message))
 
 
@@ -94,6 +122,19 @@ class PastedText:
                 shown.append(diagnostic)
         return shown
 
+    def staying_idioms(self) -> Iterator[dict[str, object]]:
+        """Yields the `range` and the `reason` of each old idiom that `fix` leaves as it is."""
+        workspace = Workspace(codes=(), report=logger.warning)
+        workspace.open(_PATH, self.module)
+        tree = workspace.tree(_PATH)
+        assert isinstance(tree, Tree)
+        module = workspace.module(_PATH)
+        for idiom in idioms_in_file(tree, module):
+            if idiom.reason:
+                start = self._page_position(tree.document, idiom.start)
+                end = self._page_position(tree.document, _idiom_end(tree, module, idiom.start))
+                yield {"range": {"start": start, "end": end}, "reason": idiom.reason}
+
     def module_line(self, page_line: int) -> int:
         return self._module_lines[min(page_line, len(self._module_lines) - 1)]
 
@@ -125,6 +166,18 @@ class PastedText:
     def _position(self, offset: int) -> dict[str, int]:
         position = self._document.position(offset, Encoding.UTF16)
         return {"line": position.line, "character": position.column}
+
+    def _page_position(self, module: Document, offset: Offset) -> dict[str, int]:
+        position = module.position(offset, Encoding.UTF16)
+        return {"line": self.page_line(position.line), "character": position.column}
+
+
+def _idiom_end(tree: Tree, module: Module, start: Offset) -> Offset:
+    """Returns the end of the idiom that begins at `start`."""
+    for section_start, context in contexts_at(tree, module, Span(start, start)):
+        if modern_idiom(context):
+            return section_start + context.span().end
+    return start
 
 
 def _statement(text: str, at: int) -> list[Token]:

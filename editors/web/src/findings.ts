@@ -13,7 +13,7 @@ import { type Diagnostic, setDiagnostics } from "@codemirror/lint";
 import { type LSPClient, LSPPlugin } from "@codemirror/lsp-client";
 import { type EditorState, type Extension, StateEffect, StateField, Transaction } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { PublishDiagnosticsParams } from "vscode-languageserver-protocol";
+import { type Published, stayingIdioms, updateStayingIdioms } from "./stayingIdioms";
 
 const SEVERITIES = ["error", "warning", "info", "hint"] as const;
 /** The pause that ends typing. The server's own pause is just as long. */
@@ -64,11 +64,12 @@ export function checkEdits(client: LSPClient): Extension {
       endTyping(view);
     }
   });
-  return [phase, listener];
+  return [phase, stayingIdioms, listener];
 }
 
 /** Underlines the findings. In a text that's just been opened, the cursor goes to the first one, or else to the first splat. */
-export function showFindings(client: LSPClient, { uri, version, diagnostics }: PublishDiagnosticsParams): boolean {
+export function showFindings(client: LSPClient, published: Published): boolean {
+  const { uri, version, diagnostics } = published;
   const file = client.workspace.getFile(uri);
   const view = file?.getView();
   const plugin = view && LSPPlugin.get(view);
@@ -82,7 +83,11 @@ export function showFindings(client: LSPClient, { uri, version, diagnostics }: P
     }));
     const isNew = view.state.selection.main.head === 0 && !view.hasFocus;
     const isComplete = view.state.field(phase) !== "typing";
-    view.dispatch(setDiagnostics(view.state, found), { effects: isComplete ? setPhase.of("checked") : [] });
+    view.dispatch(
+      setDiagnostics(view.state, found),
+      { effects: updateStayingIdioms(plugin, published) },
+      { effects: isComplete ? setPhase.of("checked") : [] },
+    );
     const start = found[0]?.from ?? view.state.doc.toString().search(/\[\*\]|\.\*/);
     if (isNew && start > 0) {
       view.dispatch({ selection: { anchor: start }, effects: EditorView.scrollIntoView(start, { yMargin: 80 }) });

@@ -1,4 +1,4 @@
-/** Explains the expression at the cursor or the mouse, offers other ways to write it, and lists all findings. */
+/** Explains the expression at the cursor or the mouse, offers other ways to write it, and lists the findings and the idioms that stay. */
 
 import { type Diagnostic, forEachDiagnostic, setDiagnosticsEffect } from "@codemirror/lint";
 import { LSPPlugin } from "@codemirror/lsp-client";
@@ -10,9 +10,10 @@ import { type Range, applyEdits } from "./editor";
 import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
 import { patchChildren } from "./patch";
+import { stayingIdioms } from "./stayingIdioms";
 
 const NOTHING_HERE = "Move the cursor to a splat to see what it means, or to any expression to see its value.";
-const SHOWN_FINDINGS = 100;
+const SHOWN_ENTRIES = 100;
 const DOUBLE_CLICK_MILLISECONDS = 500;
 const DOUBLE_CLICK_PIXELS = 30;
 
@@ -222,7 +223,7 @@ function* explanation({ range, sentence = "", notes = [], code, repair, results 
 /** Returns a button for each action. `expression` is the code that the panel goes on explaining after an action. */
 function buttons(view: EditorView, actions: CodeAction[], expression: Range | undefined): HTMLElement {
   const { doc } = view.state;
-  const entries = actions.map(({ title, edit }) => {
+  const items = actions.map(({ title, edit }) => {
     const apply = (): void => {
       if (view.state.doc === doc) { // Otherwise, there are new buttons in a moment.
         applyEdits(view, Object.values(edit!.changes!).flat(), expression);
@@ -230,21 +231,36 @@ function buttons(view: EditorView, actions: CodeAction[], expression: Range | un
     };
     return element("li", "", button(view, apply, ...inline(title.replace(/^Use /, ""))));
   });
-  return element("ul", "", ...entries);
+  return element("ul", "", ...items);
 }
 
 function* list(view: EditorView): Generator<HTMLElement> {
   const found = findings(view);
   yield element("h2", "", isChecked(view.state) ? verdict(found.length) : "Checking…");
-  const entries = found.slice(0, SHOWN_FINDINGS).map(({ from, severity, message }) => {
+  yield* entries(view, found);
+  const staying = view.state.field(stayingIdioms);
+  if (staying.length > 0) {
+    const subject = staying.length === 1 ? "1 old idiom isn't" : `${staying.length} old idioms aren't`;
+    yield element("h2", "", `${subject} converted automatically, which is often fine`);
+    yield* entries(view, staying.map(({ from, to, reason }) => ({ from, to, severity: "hint", message: capitalized(reason) })));
+  }
+}
+
+/** Yields a list with a button for each message. A button moves the cursor to the message's code. */
+function* entries(view: EditorView, listed: Diagnostic[]): Generator<HTMLElement> {
+  const items = listed.slice(0, SHOWN_ENTRIES).map(({ from, severity, message }) => {
     const show = (): void => view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
     const line = element("span", "line", `${view.state.doc.lineAt(from).number}`);
     return element("li", severity, button(view, show, line, element("span", "", ...withoutReplacement(message))));
   });
-  yield element("ol", "", ...entries);
-  if (found.length > SHOWN_FINDINGS) {
-    yield element("p", "", `… and ${found.length - SHOWN_FINDINGS} more`);
+  yield element("ol", "", ...items);
+  if (listed.length > SHOWN_ENTRIES) {
+    yield element("p", "", `… and ${listed.length - SHOWN_ENTRIES} more`);
   }
+}
+
+function capitalized(clause: string): string {
+  return clause.charAt(0).toUpperCase() + clause.slice(1);
 }
 
 function verdict(count: number): string {

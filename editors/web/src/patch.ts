@@ -30,7 +30,7 @@ export function patchChildren(parent: Node, children: readonly Node[]): void {
 }
 
 function canStandFor(old: Node, child: Node): boolean {
-  // The list of findings stays even if it has gained or lost a finding, so that the other findings can stay.
+  // A list of findings or idioms stays even if it has gained or lost an entry, so that the other entries can stay.
   if (old instanceof HTMLOListElement && child instanceof HTMLOListElement) {
     return true;
   }
