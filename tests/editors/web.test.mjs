@@ -244,6 +244,20 @@ function overflowingTexts(locator) {
   });
 }
 
+/** Fails unless the first button at the cursor can be seen without scrolling. */
+async function checkButtonInView(phone) {
+  const button = await phone.locator("#here button").first().boundingBox();
+  const side = await phone.locator("aside").boundingBox();
+  assert.ok(button.y >= side.y, "The button is above the panel.");
+  assert.ok(button.y + button.height <= phone.viewportSize().height, "The button is below the screen.");
+}
+
+/** Returns how often `words` occur in what the panel says about the cursor's position. */
+async function timesShown(opened, words) {
+  const text = await opened.locator("#here").innerText();
+  return text.split(words).length - 1;
+}
+
 /** Stops the page's timers, so that the address stays as it is. */
 async function stopTimers(opened) {
   await editorOf(opened).waitFor();
@@ -323,10 +337,11 @@ test("a click converts the old idioms, and one Undo restores them", async (conte
   await splat(own, "join(").first().click();
   await own.locator("#here p", { hasText: "aws_vpc.main has count = var.on ? 1 : 0" }).waitFor();
   await own.locator("#here button", { hasText: "main[0].id" }).waitFor();
-  const [first, second] = await own.locator("#here button").allInnerTexts();
+  const [first, second, third] = await own.locator("#here button").allInnerTexts();
   assert.match(first, /^try\(aws_vpc.main\[0\].id, ""\)/);
-  assert.match(second, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
-  await buttonOf(own, "Convert old idioms in this file (a count that reads the result may fail)").click();
+  assert.equal(second, "Convert old idioms in this file (same warning)");
+  assert.match(third, /^Convert to one\(aws_vpc.main\[\*\].id\)/);
+  await buttonOf(own, second).click();
   await waitForText(own, CONVERTED);
   await buttonOf(own, "Undo").click();
   await waitForText(own, IDIOMS);
@@ -1119,6 +1134,45 @@ for (const [screen, viewport] of Object.entries({ "a narrow screen": WIDER_PHONE
     assert.deepEqual(await overflowingTexts(tooltip), []);
   });
 }
+
+test("on a phone, an idiom shows each fact once, and its fix is in view", async (context) => {
+  const phone = await openOwnPage(context, linkTo(LONG_IDIOMS), { device: WIDER_PHONE });
+  const fix = await phone.locator("#here button", { hasText: /^try\(/ }).innerText();
+  const [, warning] = fix.match(/\) \((.*)\)$/);
+  for (const fact of [warning, "try(", "is an old idiom", "secondary_region_enabled"]) {
+    assert.equal(await timesShown(phone, fact), 1, fact);
+  }
+  await checkButtonInView(phone);
+
+  await phone.locator(".cm-line", { hasText: "id = join" }).tap({ position: { x: 200, y: 10 } }); // On the splat.
+  await phone.locator("#here h2", { hasText: "The same as" }).waitFor();
+  assert.equal(await timesShown(phone, warning), 1);
+  assert.equal(await timesShown(phone, "secondary_region_enabled"), 1);
+  await checkButtonInView(phone);
+});
+
+test("on a phone, an idiom that stays shows its reason once, also on its splat, and a button is in view", async (context) => {
+  const phone = await openOwnPage(context, linkTo(LONG_IDIOMS), { device: WIDER_PHONE });
+  await stayingIdiomsOf(phone).tap();
+  const [[, reason]] = await stayingIdioms(phone);
+  const clause = reason.slice(1); // The list starts a reason with a capital.
+  await phone.locator("#here", { hasText: clause }).waitFor();
+  assert.equal(await timesShown(phone, clause), 1);
+  assert.deepEqual(await overflowingTexts(phone.locator("aside")), []);
+  await checkButtonInView(phone);
+
+  await phone.locator(".cm-line", { hasText: "first = " }).tap({ position: { x: 200, y: 10 } }); // On the splat.
+  await phone.locator("#here h2", { hasText: "The same as" }).waitFor();
+  assert.equal(await timesShown(phone, clause), 1);
+  await checkButtonInView(phone);
+});
+
+test("the tooltip of an idiom shows its modern form, which has no button there", async () => {
+  await setText(page, IDIOMS);
+  await page.locator("#all", { hasText: "3 findings" }).waitFor();
+  await page.locator(".cm-line", { hasText: "join(" }).locator(".cm-lintRange").first().hover({ position: { x: 10, y: 8 } });
+  await page.locator(".cm-tooltip", { hasText: 'try(aws_vpc.main[0].id, "")' }).waitFor();
+});
 
 test("the panel keeps its scroll position when a finding arrives", async () => {
   await setText(page, Array.from({ length: 40 }, (_, number) => `a${number} = var.a.*.id\n`).join(""));

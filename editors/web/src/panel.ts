@@ -10,7 +10,7 @@ import { type Range, applyEdits } from "./editor";
 import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
 import { patchChildren } from "./patch";
-import { stayingIdioms } from "./stayingIdioms";
+import { type StayingIdiom, stayingIdioms } from "./stayingIdioms";
 
 const NOTHING_HERE = "Move the cursor to a splat to see what it means, or to any expression to see its value.";
 const SHOWN_ENTRIES = 100;
@@ -24,6 +24,8 @@ const RESULT = /^(?<label>Type|Type by default|Value|By default|As written[^:]*)
 const REPAIR_LABEL = /Probably meant(?: \([^()]*\))?(?:, .*)?(?=:$)/;
 /** The end of a sentence that introduces code. The playground has headings for that. */
 const LEAD_IN = /\. (?:It means|Probably meant.*):$/;
+/** The warnings at the end of a fix's title, as in "Use `x` (sorted by key)". */
+const WARNINGS = /(?<=`) \([^()]*\)$/;
 
 /** The code that the panel explains has a background. */
 const explain = StateEffect.define<Range | undefined>();
@@ -164,6 +166,10 @@ function findingsAt(view: EditorView, position: number): Diagnostic[] {
   return findings(view).filter(({ from, to }) => from <= position && position <= to);
 }
 
+function stayingIdiomsAt(view: EditorView, position: number): StayingIdiom[] {
+  return view.state.field(stayingIdioms).filter(({ from, to }) => from <= position && position <= to);
+}
+
 /** Returns the smallest range that contains all of `ranges`, or undefined if there are none. */
 function spanning(ranges: Range[]): Range | undefined {
   if (ranges.length === 0) {
@@ -178,19 +184,59 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
   for (const { severity, message, source } of findingsAt(view, position)) {
     yield element("p", `finding ${severity}`, ...withoutReplacement(message), element("small", "", source!));
   }
+  for (const { reason } of stayingIdiomsAt(view, position)) {
+    yield element("p", "", ...inline(`This old idiom isn't converted automatically, because ${reason}`));
+  }
 }
 
-/** Yields what an expression means, and buttons for the actions. A rewrite keeps a mistake, so wrong code gets none. */
-function* explanation({ range, sentence = "", notes = [], code, repair, results = [] }: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
-  const isSame = repair === undefined && !sentence.endsWith(":");
-  const hasMistake = findingsAt(view, position).some(({ severity }) => severity === "error" || severity === "warning");
-  const isWrong = hasMistake || !isSame || sentence.startsWith("Fails");
-  const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));
-  const fixes = actions.filter((action) => action.kind === "quickfix" && !ignores.includes(action));
-  const rewrites = isWrong ? [] : actions.filter(({ kind }) => kind !== "quickfix");
-  if (isSame && sentence !== "") {
+/** Yields what an expression means, and buttons for the actions. */
+function* explanation(meaning: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
+  const found = findingsAt(view, position);
+  const hasMistake = found.some(({ severity }) => severity === "error" || severity === "warning");
+  const menu = menuOf(actions, isWrong(meaning, hasMistake));
+  const expression = spanning(meaning.range ? [meaning.range, ...found] : found);
+  const hasFixes = menu.fixes.length > 0;
+
+  // Leave the tooltip of a fixable idiom as it is, because a tooltip has no button that shows the modern form.
+  const fixableIdioms = hasFixes ? found.filter(({ source }) => source === "legacy-idiom") : [];
+  const idioms = [...fixableIdioms, ...stayingIdiomsAt(view, position)];
+  if (idioms.length === 0) {
+    yield* facts(meaning, { hasMistake, hasFixes });
+    yield* sections(view, menu, expression).flat();
+    return;
+  }
+  // Put an idiom's first buttons before the facts, because a quoted `count` can fill the panel of a phone.
+  const [firstSection = [], ...laterSections] = sections(view, withWarningOnce(menu), expression);
+  yield* firstSection;
+  yield* facts(withoutIdiomNote(meaning, idioms), { hasMistake, hasFixes });
+  yield* laterSections.flat();
+}
+
+/** Returns whether the hover's code does the same as the expression, instead of showing a mistake. */
+function isSame({ sentence = "", repair }: Meaning): boolean {
+  return repair === undefined && !sentence.endsWith(":");
+}
+
+function isWrong(meaning: Meaning, hasMistake: boolean): boolean {
+  return hasMistake || !isSame(meaning) || (meaning.sentence ?? "").startsWith("Fails");
+}
+
+/**
+ * Drops the note on an idiom, because the panel already shows that idiom's reason, or its modern form on a button.
+ *
+ * Only a hover that starts with the idiom has such a note, which comes last. For example, the hover of `join` does.
+ */
+function withoutIdiomNote(meaning: Meaning, idioms: Range[]): Meaning {
+  const hasNote = idioms.some(({ from }) => from === meaning.range?.from);
+  return hasNote ? { ...meaning, notes: meaning.notes?.slice(0, -1) } : meaning;
+}
+
+/** Yields the parts of a hover. `hasMistake` and `hasFixes` say what else the panel shows. */
+function* facts(meaning: Meaning, { hasMistake, hasFixes }: { hasMistake: boolean; hasFixes: boolean }): Generator<HTMLElement> {
+  const { sentence = "", notes = [], code, repair, results = [] } = meaning;
+  if (isSame(meaning) && sentence !== "") {
     yield element("p", "sentence", ...inline(sentence));
-  } else if (!isSame && !hasMistake) {
+  } else if (!isSame(meaning) && !hasMistake) {
     // Say what's wrong, because no finding at this position does.
     // For example, the finding of `[for w in x[*].id : w.id]` is at `w.id`, not at `for`.
     yield element("p", "sentence", ...inline(sentence.replace(LEAD_IN, "")));
@@ -202,22 +248,57 @@ function* explanation({ range, sentence = "", notes = [], code, repair, results 
     yield element("h2", "", label);
     yield element("pre", "", colored(text));
   }
-  if (code !== undefined && !(isSame && isWrong)) {
-    yield element("h2", "", isSame ? "The same as" : "It means");
+  if (code !== undefined && !(isSame(meaning) && isWrong(meaning, hasMistake))) {
+    yield element("h2", "", isSame(meaning) ? "The same as" : "It means");
     yield element("pre", "", colored(code));
   }
   // A fix's button shows the repair, too. But next to what a legacy splat means, its `for` shows the difference.
-  if (repair !== undefined && (code !== undefined || fixes.length === 0)) {
+  if (repair !== undefined && (code !== undefined || !hasFixes)) {
     yield element("h2", "", ...inline(repair.label));
     yield element("pre", "", colored(repair.code));
   }
-  const expression = spanning(range ? [range, ...findingsAt(view, position)] : findingsAt(view, position));
-  for (const [heading, group] of Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores })) {
-    if (group.length > 0) {
-      yield element("h2", "", heading);
-      yield buttons(view, group, group === ignores ? undefined : expression);
+}
+
+interface Menu {
+  fixes: CodeAction[];
+  rewrites: CodeAction[];
+  ignores: CodeAction[];
+}
+
+/** Sorts the actions by what they do. A rewrite keeps a mistake, so wrong code gets none. */
+function menuOf(actions: CodeAction[], isWrongCode: boolean): Menu {
+  const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));
+  const fixes = actions.filter((action) => action.kind === "quickfix" && !ignores.includes(action));
+  const rewrites = isWrongCode ? [] : actions.filter(({ kind }) => kind !== "quickfix");
+  return { fixes, rewrites, ignores };
+}
+
+/**
+ * Moves each rewrite that repeats a fix's warning right below that fix, where a reference to the warning is enough.
+ *
+ * For example, "Convert old idioms in this file" has the same warning as the fix that writes `try`.
+ */
+function withWarningOnce(menu: Menu): Menu {
+  const fixes: CodeAction[] = [];
+  let rewrites = menu.rewrites;
+  for (const fix of menu.fixes) {
+    fixes.push(fix);
+    const warning = WARNINGS.exec(fix.title)?.[0];
+    if (warning !== undefined) {
+      const repeating = rewrites.filter(({ title }) => title.endsWith(warning));
+      fixes.push(...repeating.map((rewrite) => ({ ...rewrite, title: rewrite.title.replace(warning, " (same warning)") })));
+      rewrites = rewrites.filter((rewrite) => !repeating.includes(rewrite));
     }
   }
+  return { ...menu, fixes, rewrites };
+}
+
+/** Returns a heading and a list of buttons for each part of the menu that has actions. */
+function sections(view: EditorView, { fixes, rewrites, ignores }: Menu, expression: Range | undefined): HTMLElement[][] {
+  const groups = Object.entries({ "Fix it": fixes, "Rewrite it": rewrites, "Keep it": ignores });
+  return groups
+    .filter(([, group]) => group.length > 0)
+    .map(([heading, group]) => [element("h2", "", heading), buttons(view, group, group === ignores ? undefined : expression)]);
 }
 
 /** Returns a button for each action. `expression` is the code that the panel goes on explaining after an action. */
