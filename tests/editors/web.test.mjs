@@ -33,7 +33,8 @@ variable "transit_gateway_vpc_attachment_appliance_mode_support_for_secondary_re
 resource "aws_elasticache_replication_group" "default" {
   count = var.enabled && var.transit_gateway_vpc_attachment_appliance_mode_support_for_secondary_region_enabled ? 1 : 0
 }
-resource "aws_ec2_transit_gateway_route_table_association" "secondary_region" { count = 3 }
+variable "size" { type = number }
+resource "aws_ec2_transit_gateway_route_table_association" "secondary_region" { count = var.size }
 id = join("", aws_elasticache_replication_group.default[*].id)
 arn = element(concat(aws_elasticache_replication_group.default[*].arn, [""]), 0)
 first = element(aws_ec2_transit_gateway_route_table_association.secondary_region[*].id, 0)`;
@@ -384,6 +385,13 @@ test("the example of old idioms has one that stays", async () => {
   await page.locator("#all h2", { hasText: "2 findings" }).waitFor();
   await page.locator("#all h2", { hasText: "1 old idiom isn't converted automatically" }).waitFor();
   assert.match(await stayingIdiomsOf(page).innerText(), /wrap/);
+});
+
+test("`try` around an instance is explained, even if its `count` isn't quoted", async () => {
+  await setText(page, 'resource "aws_vpc" "main" { count = 1 }\ntry(aws_vpc.main[0].id, "")');
+  await page.keyboard.press("Home");
+  await page.locator("#here .sentence", { hasText: "or the fallback" }).waitFor();
+  assert.equal(await timesShown(page, "count"), 0);
 });
 
 test("an example, a fix and Undo get no verdict until the check has finished", async (context) => {
