@@ -1175,6 +1175,12 @@ test("on a phone, an idiom that stays shows its reason once, also on its splat, 
   await checkButtonInView(phone);
 });
 
+test("an idiom that ends in an index shows its reason once", async () => {
+  await setText(page, 'resource "aws_vpc" "main" { count = 2 }\nconcat(aws_vpc.main[*].id, [""])[0]');
+  await page.locator("#here", { hasText: "isn't converted automatically" }).waitFor();
+  assert.equal(await timesShown(page, "old idiom"), 1);
+});
+
 test("the tooltip of an idiom shows its modern form, which has no button there", async () => {
   await setText(page, IDIOMS);
   await page.locator("#all", { hasText: "3 findings" }).waitFor();

@@ -193,11 +193,12 @@ function* messages(view: EditorView, position: number): Generator<HTMLElement> {
 function* explanation(meaning: Meaning, view: EditorView, position: number, actions: CodeAction[] = []): Generator<HTMLElement> {
   const found = findingsAt(view, position);
   const hasMistake = found.some(({ severity }) => severity === "error" || severity === "warning");
-  const menu = menuOf(actions, isWrong(meaning, hasMistake));
+  const isWrong = hasMistake || showsMistake(meaning);
+  const menu = menuOf(actions, isWrong);
   const expression = spanning(meaning.range ? [meaning.range, ...found] : found);
   const hasFixes = menu.fixes.length > 0;
 
-  // Leave the tooltip of a fixable idiom as it is, because a tooltip has no button that shows the modern form.
+  // Keep the note on a fixable idiom in a tooltip, because a tooltip has no button that shows the modern form.
   const fixableIdioms = hasFixes ? found.filter(({ source }) => source === "legacy-idiom") : [];
   const idioms = [...fixableIdioms, ...stayingIdiomsAt(view, position)];
   if (idioms.length === 0) {
@@ -217,8 +218,8 @@ function isSame({ sentence = "", repair }: Meaning): boolean {
   return repair === undefined && !sentence.endsWith(":");
 }
 
-function isWrong(meaning: Meaning, hasMistake: boolean): boolean {
-  return hasMistake || !isSame(meaning) || (meaning.sentence ?? "").startsWith("Fails");
+function showsMistake(meaning: Meaning): boolean {
+  return !isSame(meaning) || (meaning.sentence ?? "").startsWith("Fails");
 }
 
 /**
@@ -228,7 +229,12 @@ function isWrong(meaning: Meaning, hasMistake: boolean): boolean {
  */
 function withoutIdiomNote(meaning: Meaning, idioms: Range[]): Meaning {
   const hasNote = idioms.some(({ from }) => from === meaning.range?.from);
-  return hasNote ? { ...meaning, notes: meaning.notes?.slice(0, -1) } : meaning;
+  if (!hasNote || showsMistake(meaning)) {
+    return meaning;
+  }
+  // Count the sentence as a paragraph, because the note can be the only text in the hover of `concat(x[*].id, [""])[0]`.
+  const [sentence, ...notes] = [meaning.sentence ?? "", ...(meaning.notes ?? [])].slice(0, -1);
+  return { ...meaning, sentence, notes };
 }
 
 /** Yields the parts of a hover. `hasMistake` and `hasFixes` say what else the panel shows. */
@@ -248,7 +254,8 @@ function* facts(meaning: Meaning, { hasMistake, hasFixes }: { hasMistake: boolea
     yield element("h2", "", label);
     yield element("pre", "", colored(text));
   }
-  if (code !== undefined && !(isSame(meaning) && isWrong(meaning, hasMistake))) {
+  const isWrong = hasMistake || showsMistake(meaning);
+  if (code !== undefined && !(isSame(meaning) && isWrong)) {
     yield element("h2", "", isSame(meaning) ? "The same as" : "It means");
     yield element("pre", "", colored(code));
   }
@@ -266,15 +273,15 @@ interface Menu {
 }
 
 /** Sorts the actions by what they do. A rewrite keeps a mistake, so wrong code gets none. */
-function menuOf(actions: CodeAction[], isWrongCode: boolean): Menu {
+function menuOf(actions: CodeAction[], isWrong: boolean): Menu {
   const ignores = actions.filter(({ title }) => title.startsWith("Ignore "));
   const fixes = actions.filter((action) => action.kind === "quickfix" && !ignores.includes(action));
-  const rewrites = isWrongCode ? [] : actions.filter(({ kind }) => kind !== "quickfix");
+  const rewrites = isWrong ? [] : actions.filter(({ kind }) => kind !== "quickfix");
   return { fixes, rewrites, ignores };
 }
 
 /**
- * Moves each rewrite that repeats a fix's warning right below that fix, where a reference to the warning is enough.
+ * Puts each rewrite that repeats a fix's warning right below that fix, and labels the rewrite "same warning".
  *
  * For example, "Convert old idioms in this file" has the same warning as the fix that writes `try`.
  */
