@@ -1238,6 +1238,8 @@ for (const [code, fix, value, marked = fix] of [
     await page.locator("#all", { hasText: "No findings" }).waitFor();
     await setText(page, `l = [{ n = "a" }, { n = "b" }]\nm = { k = { n = "c" } }\nx = ${code}`);
     await page.locator("#all li button").click();
+    // Wait until the panel has followed the cursor, because the end of the line offers the same fixes.
+    await page.locator("#here .finding").waitFor();
     await buttonOf(page, fix).click();
     await page.locator("#all", { hasText: "No findings" }).waitFor();
     assert.equal((await page.locator(".explained").allInnerTexts()).join(""), marked);
