@@ -23,6 +23,8 @@ from splat_ls.hcl.syntax.nodes import (
     Traversal,
     Tuple,
 )
+from splat_ls.hcl.syntax.unparse import keeps_comments
+from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.fixes.fix import Caveat, Fix, as_unsafe, guess
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
@@ -42,9 +44,8 @@ from splat_ls.terraform.semantic.references import BlockReference, block_referen
 def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     """Yields the candidates for `x.id` or `x[0].id`, best first."""
     context = reference.context
-    every = _every(reference)
     if not reference.lacks_index:
-        yield as_unsafe(without_brackets(context, every))
+        yield _without_brackets(reference)
         yield from _fixes_for_off(reference)
         return
 
@@ -52,7 +53,7 @@ def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     is_failing = index is not None and Caveat.FAILS_WHEN_OFF in index.warnings
     if context.enclosing_try:
         yield as_unsafe(index)  # Only a failure makes `try` use its fallback.
-    yield as_unsafe(without_brackets(context, every))
+    yield _without_brackets(reference)
     if _may_be_guarded(context) and not is_failing:
         yield as_unsafe(index)
     # Always offer the index, because the caller's next candidate would turn one value into a list.
@@ -61,8 +62,10 @@ def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
             yield index  # An index comes before a doubtful null, because few authors want that null.
         yield fix
     yield index
+    if index and _is_off(context.module, reference.block):
+        yield replace(index, needs_validation=False)  # No index passes validation if the `count` is always 0.
     if template_uses(context):
-        yield guess(replace_node(context, every), "if the template takes a list")
+        yield guess(replace_node(context, _as_splat(reference)), "if the template takes a list")
 
 
 def index_edits(attribute: AttributeContext, block: Declaration) -> Iterator[TextEdit]:
@@ -74,7 +77,7 @@ def index_edits(attribute: AttributeContext, block: Declaration) -> Iterator[Tex
             yield TextEdit(Span(end, end), "[0]")
 
 
-def _every(reference: BlockReference) -> str:
+def _as_splat(reference: BlockReference) -> str:
     """Returns the reference with a star for its key: `x[*].id`."""
     return f"{reference.block_code}[*]{reference.steps_code(skip=_key_length(reference))}"
 
@@ -102,8 +105,8 @@ def _with_index(reference: BlockReference) -> Fix | None:
     return replace(fix, is_validated_in_plan=not _is_off(context.module.in_plan, reference.block))
 
 
-def _is_off(plan: Module, block: Declaration) -> bool:
-    return instances_of(plan, block).length == 0
+def _is_off(module: Module, block: Declaration) -> bool:
+    return instances_of(module, block).length == 0
 
 
 def _fails_in(plan: Module, reference: BlockReference) -> bool:
@@ -127,12 +130,32 @@ def _fixes_for_off(reference: BlockReference) -> Iterable[Fix | None]:
     if is_on(context, reference.block):
         return []
     if isinstance(context.consumer, Tuple):
-        return [_as_optional_item(reference, context.consumer)]
+        return [_with_gap_warning(_as_optional_item(reference, context.consumer), context)]
     if context.consuming_function == "concat" or context.consuming_loop or context.is_dynamic_for_each:
         return [_or_empty(reference)]
     if _takes_null(context):
         return _as_one(reference)
     return [_or_null(reference)]
+
+
+def _without_brackets(reference: BlockReference) -> Fix | None:
+    """Returns the fix that writes `[x.id]` as `x[*].id`."""
+    context = reference.context
+    return _automatic(_with_gap_warning(without_brackets(context, _as_splat(reference)), context))
+
+
+def _with_gap_warning(fix: Fix | None, item: NodeContext) -> Fix | None:
+    """Adds "if it's optional" if a list's item ends in a string, because `fix` then leaves a gap in that string.
+
+    For example, `join("/", ["users", x.name, "keys"])` would give "users/keys".
+    """
+    if fix and any(use.consuming_function == "join" for use in final_uses(item)):
+        return fix.with_warnings([Caveat.OPTIONAL])
+    return fix
+
+
+def _automatic(fix: Fix | None) -> Fix | None:
+    return fix if fix and Caveat.OPTIONAL in fix.warnings else as_unsafe(fix)
 
 
 def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
@@ -144,22 +167,25 @@ def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
     if item.is_alone_in_brackets or item.enclosing_try or is_used_by_position(whole):
         return None
     if whole.consuming_function == "flatten":
-        return _replaced(reference, item, _every(reference))
+        return _repair(reference, item, _as_splat(reference))
 
     # Cut the text of the list, instead of joining its items, so that its line breaks and comments stay.
-    lists = [_every(reference)]
+    before = item.source_text[items.start + 1 : item.node.start]
+    after = item.source_text[item.node.end : items.end - 1]
+    arguments = _as_splat(reference)
     if item.node is not items.items[0]:
-        before = item.source_text[items.start : item.node.start]
-        lists.insert(0, re.sub(", *$", "", before) + "]")
+        arguments = f"[{re.sub(', *$', '', before)}], {arguments}"
+    elif not keeps_comments(before, ""):
+        arguments = before + arguments
     if item.node is not items.items[-1]:
-        after = item.source_text[item.node.end : items.end]
-        lists.append("[" + re.sub(r"^\s*, *", "", after))
-    arguments = ", ".join(lists)
+        arguments += ", [" + re.sub(r"^\s*,(?: +(?![ #/]))?", "", after) + "]"
+    elif not keeps_comments(after, ""):
+        arguments += after
     match whole.parents:
         case (*_, Call(name="concat", expand=False)):
             # Reuse an enclosing `concat`, so that the fixes of several items don't nest their calls.
-            return _replaced(reference, whole.parent, with_replaced(whole.parent, {whole.span(): arguments}))
-    return _replaced(reference, whole, f"concat({arguments})")
+            return _repair(reference, whole.parent, with_replaced(whole.parent, {whole.span(): arguments}))
+    return _repair(reference, whole, f"concat({arguments})")
 
 
 def _or_empty(reference: BlockReference) -> Fix | None:
@@ -173,7 +199,14 @@ def _or_empty(reference: BlockReference) -> Fix | None:
     members = element.type.members or ()
     if any(member != members[0] for member in members):
         return None
-    return _behind_condition(reference, context, otherwise="{}" if element.is_map else "[]")
+    fix = _behind_condition(reference, context, otherwise="{}" if element.is_map else "[]")
+    # The conditional turns a tuple into a list, and `concat` only gives a list if all of its arguments are lists.
+    # For example, that replaces a resource with `triggers_replace = concat(module.x.names, var.names)`.
+    if fix and isinstance(call := context.consumer, Call) and element.type.kind is Kind.TUPLE:
+        others = [context.value(argument) for argument in call.arguments if argument is not context.outer.node]
+        if not any(other.type.kind is Kind.TUPLE for other in others):
+            return replace(fix, remark="may change the result of `concat`")
+    return fix
 
 
 def _or_null(reference: BlockReference) -> Fix | None:
@@ -204,17 +237,17 @@ def _behind_condition(reference: BlockReference, whole: NodeContext, otherwise: 
 
     The condition isn't a copy of the block's own condition, because that may be sensitive, or read a shadowed name.
     """
-    if reference.block.repetition is not Repetition.COUNT or whole.enclosing_try:
+    if reference.block.repetition is not Repetition.COUNT or reference.context.enclosing_try:
         return None
     edits = index_edits(whole.attribute, reference.block)
     indexed = with_replaced(whole, {edit.span: edit.text for edit in edits if whole.span().contains(edit.span)})
-    return _replaced(reference, whole, f"length({reference.block_code}) > 0 ? {indexed} : {otherwise}")
+    return _repair(reference, whole, f"length({reference.block_code}) > 0 ? {indexed} : {otherwise}")
 
 
 def _as_one(reference: BlockReference) -> Iterator[Fix | None]:
     """Yields the fix that writes `one(x[*].id)`, and its older form for a module that can't use `one`."""
     context = reference.context
-    fix = _replaced(reference, context, f"one({_every(reference)})")
+    fix = _repair(reference, context, f"one({_as_splat(reference)})")
     fix = _with_null_warning(fix, context, reference.block)
     # In code that works, `one` is only automatic for a string, number or bool.
     # The reason is that one sensitive part makes the whole result of `one` sensitive.
@@ -222,13 +255,14 @@ def _as_one(reference: BlockReference) -> Iterator[Fix | None]:
     if fix and not reference.lacks_index and not _element(reference).is_primitive:
         yield fix.with_warnings([Caveat.SENSITIVE])
     else:
-        yield fix if fix and Caveat.OPTIONAL in fix.warnings else as_unsafe(fix)
+        yield _automatic(fix)
     if lacks_one_function(context.module):
         indexed = f"{reference.block_code}[0]{reference.steps_code(skip=_key_length(reference))}"
-        yield _with_null_warning(_replaced(reference, context, f"try({indexed}, null)"), context, reference.block)
+        yield _with_null_warning(_repair(reference, context, f"try({indexed}, null)"), context, reference.block)
 
 
-def _replaced(reference: BlockReference, whole: NodeContext, code: str) -> Fix | None:
+def _repair(reference: BlockReference, whole: NodeContext, code: str) -> Fix | None:
+    """Returns the fix that replaces `whole`, which is `reference` or a node around `reference`."""
     return replace_node(whole, code, is_equivalent=not reference.lacks_index)
 
 
@@ -240,7 +274,9 @@ def _with_null_warning(fix: Fix | None, null: NodeContext, block: Declaration) -
 
     def keeps_null(use: NodeContext) -> bool:
         is_whole = use.contains(null) or not picks_part(use)
-        return is_whole and _takes_null(use) and not is_opaque(use)
+        # A test turns null into an answer that may be wrong. For example, `one(x[*].id) != ""` is then true.
+        is_tested = isinstance(use.consumer, Binary) or use.consuming_function == "contains"
+        return is_whole and not is_tested and _takes_null(use) and not is_opaque(use)
 
     for use in final_uses(null, passes_on=keeps_null):
         is_output = use.consumer is None and use.placed.blocks[-1].type == "output" and keeps_null(use)

@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from splat_ls.hcl.evaluate.evaluate import apply_steps
-from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, has_splat
+from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, Tuple, has_splat
 from splat_ls.hcl.value.failure import FailureKind
+from splat_ls.hcl.value.value import Value
 from splat_ls.lint.failures.failure_site import FailureSite
 from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.flat_list import flat_list_fixes
@@ -94,25 +95,28 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
         for_all = list(_readings_of_star(skipped, block, late))
     else:
         for_all = list(all_elements(skipped, block, skipped.steps_code(end=end)))
-    each_steps = late.steps if late else steps
     # `flatten` and `one` are meant for nested lists, and `try` only passes its argument on.
     expects_flat_list = context.consuming_loop or context.consuming_function not in (None, "flatten", "one", "try")
+    is_optional = block is not None and is_switch(context.module, block)
+    # An attribute of unknown type may have been read as a list before an optional `x` got its `count`.
+    # For example, `length(module.x[*].names)` would then count the instance instead of the names.
+    may_read_list = is_optional and not _element(skipped, end).type.kinds
+    is_counted = context.consuming_function == "length"
     if late and late.is_misplaced:
         # A misplaced star shows that all elements are meant: `x.id[*]` means `x[*].id`.
         # The reader's own element stays first if it has a splat with steps, as in `x[count.index].disk[*].size`.
-        if _reads_list(skipped, end):
+        if _element(skipped, end).is_sequence:
             # Brackets leave the choice to the author, as they do below.
             yield from map(manual, own) if context.is_alone_in_brackets else own
         yield from for_all
-    elif (ends_in_splat or expects_flat_list) and _reads_list(skipped, end):
+    elif (ends_in_splat or expects_flat_list) and _element(skipped, end).is_sequence:
         # One element has a list too, so the list of all elements' lists is only a guess.
         # For example, `length(x[0].ips)` counts addresses, but `length(x[*].ips)` counts instances.
         for_all = [guess(fix, "all instances" if block else "all elements") for fix in for_all]
-    elif ends_in_splat or context.consuming_function in ("length", "one"):
+    elif context.consuming_function == "one" or (not may_read_list and (ends_in_splat or is_counted)):
         # The code expects a list, so `x[*].id` is probably meant.
         # The fix is manual, because an attribute of unknown type can be a list too.
         yield from map(manual, for_all)
-    is_optional = block is not None and is_switch(context.module, block)
     if is_optional and is_in_empty_join(context):
         # Prefer the splat, because `join("", x[*].id)` is the old idiom for reading an optional instance.
         yield from all_elements(skipped, block, steps)
@@ -120,26 +124,39 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
     has_several_instances = block is not None and not is_optional and instances_of(context.module, block).length != 1
     if own and context.is_alone_in_brackets and has_several_instances:
         # The author has to choose, because `instances = [x.id]` may mean the matching instance or all instances.
-        yield from map(alternative, all_elements(skipped, block, each_steps))
+        yield from map(alternative, all_elements(skipped, block, late.steps if late else steps))
 
     if is_optional:
         reference = block_reference(context) or trigger_reference(context)
         assert reference
         yield from optional_instance_fixes(reference)
-        if context.is_in_string or template_uses(context):
-            # A string takes no list, and `optional_instance_fixes` has already offered the splat for a template.
+        is_one_of_items = isinstance(context.consumer, Tuple) and not context.is_alone_in_brackets
+        if context.is_in_string or is_one_of_items or template_uses(context):
+            # Neither a string nor an item takes a list, and a template's splat is already among the fixes.
             return
+    yield from _with_less_evidence(skipped, block, for_all, late)
+
+
+def _with_less_evidence(
+    skipped: SkippedKey, block: Declaration | None, for_all: list[Fix | None], late: LateSplat | None
+) -> Iterator[Fix | None]:
+    """Yields the rest of the candidates of `_with_key`. `for_all` has those that read all elements."""
+    context = skipped.context
+    steps = skipped.steps_code()
+    each_steps = late.steps if late else steps
     yield from likely_element(context, skipped.collection, steps)
 
     # Offer a map of all elements, unless the code suggests a single value, as `"id-${x.id}"` and `[x.id]` do.
     is_element = context.is_in_string or context.is_alone_in_brackets
     if not _has_count(block) and not is_element:
         by_key = _by_key(skipped, each_steps)
-        for_all.insert(0, manual(by_key) if late else by_key)
+        for_all = [manual(by_key) if late else by_key, *for_all]
     if block is None and _takes_one_element(skipped):
         # A map is usually read by one key that only the author knows, so all elements are only a guess here.
         # For example, `merge(local.stages.tags, …)` means the tags of one stage, but would plan with those of all.
         for_all = [guess(fix, fix.remark or "all elements") for fix in filter(None, for_all)]
+    elif block and is_switch(context.module, block) and _takes_one_element(skipped):
+        for_all = [guess(fix, "all instances") for fix in for_all]  # A list would change the value while `x` is on.
     yield from for_all
     yield from flat_list_fixes(skipped, _as_list(skipped, block))
     if _has_count(block):
@@ -189,10 +206,9 @@ def _ends_in_splat(skipped: SkippedKey) -> bool:
     return isinstance(skipped.steps[-1], FullSplatStep | LegacySplatStep)
 
 
-def _reads_list(skipped: SkippedKey, end: int | None) -> bool:
-    """Returns whether the steps before number `end` are known to give a list for each element, as in `x.ips`."""
-    steps = skipped.node.steps[skipped.at : end]
-    return apply_steps(skipped.element, steps, skipped.context.scope).is_sequence
+def _element(skipped: SkippedKey, end: int | None) -> Value:
+    """Returns what the steps before number `end` give for one element."""
+    return apply_steps(skipped.element, skipped.node.steps[skipped.at : end], skipped.context.scope)
 
 
 def _takes_one_element(skipped: SkippedKey) -> bool:

@@ -6,7 +6,7 @@ from splat_ls.base.span import apply_edits
 from splat_ls.ide.update_references import broken_references
 from tests.support.findings import findings_of
 from tests.support.modules import module_of
-from tests.support.optional_blocks import SWITCH, applied, files_with, menu
+from tests.support.optional_blocks import RESOURCE, SWITCH, applied, files_with, menu
 
 OUTPUT = 'output "a" {\n  value = %s\n}\n'
 SINGLE = 'resource "terraform_data" "a" {\n  input = %s\n}\n'
@@ -49,6 +49,9 @@ def titles(text):
         (OUTPUT, '[X.id, "vpn"]', None),
         (OUTPUT, '[for name in ["a"] : X.id]', None),
         (OUTPUT, "jsonencode({ id = X.id })", None),
+        (OUTPUT, 'X.id != ""', None),
+        (OUTPUT, 'contains(["a"], X.id)', None),
+        (OUTPUT, '"a/${join(",", [X.id])}/b"', None),
         (LOCAL + OUTPUT % '[local.a, "vpn"]', "X.id", None),
         (LOCAL + OUTPUT % '"id-${local.a}"', "X.id", None),
         (LOCAL + OUTPUT % "local.a.names", "X.input", None),
@@ -90,6 +93,17 @@ FIXES_FOR_OFF = [
         '[\n    "a", # The VPN\n    X.id,\n    "b",\n  ]',
         'concat([\n    "a", # The VPN\n    ], X[*].id, [\n    "b",\n  ])',
     ),
+    (
+        OUTPUT,
+        '[\n    "a",\n    X.id, # The cache\n  ]',
+        'concat([\n    "a",\n    ], X[*].id, # The cache\n  )',
+    ),
+    (
+        OUTPUT,
+        '[\n    # The cache\n    X.id,\n    "a",\n  ]',
+        'concat(\n    # The cache\n    X[*].id, [\n      "a",\n  ])',
+    ),
+    (OUTPUT, '[\n    X.id, # The cache\n    "a",\n  ]', 'concat(X[*].id, [ # The cache\n    "a",\n  ])'),
     (SINGLE, 'concat(["a"], X.input.names)', 'concat(["a"], length(X) > 0 ? X[0].input.names : [])'),
     (OUTPUT, "[for n in X.input.names : n]", "[for n in length(X) > 0 ? X[0].input.names : [] : n]"),
     (OUTPUT, "[for k, v in X.input : k]", "[for k, v in length(X) > 0 ? X[0].input : {} : k]"),
@@ -131,6 +145,40 @@ def test_no_fix_writes_null_where_it_would_fail_or_lose_other_values(reader):
     offered = titles(reader)
     assert offered[0].startswith("Use `X[0].")
     assert not [title for title in offered if "null" in title or "one(" in title or "concat(" in title]
+
+
+def test_no_fix_nests_a_list_or_hides_that_it_changes_the_value():
+    assert titles(OUTPUT % '["a", X.id]') == ['Use `concat(["a"], X[*].id)` for the whole list', "Use `X[0].id`"]
+    assert titles(SINGLE % "X.id")[2:] == ["Use `X[*].id` (all instances)"]
+    assert not [title for title in titles(OUTPUT % "can(X.id)") if "null" in title]
+
+
+def test_an_item_of_a_joined_list_gets_the_index_first():
+    index, without_item = titles(OUTPUT % 'join("/", ["a", X.id])')
+    assert index == "Use `X[0].id`"
+    assert without_item.endswith("(if it's optional)")
+
+
+@pytest.mark.parametrize(("other", "has_warning"), [('["a"]', False), ('tolist(["a"])', True)])
+def test_the_condition_warns_if_concat_may_give_a_list_instead_of_a_tuple(other, has_warning):
+    first = titles(SINGLE % f"concat(X.input.names, {other})")[0]
+    assert first.endswith("(may change the result of `concat`)") is has_warning
+
+
+@pytest.mark.parametrize("use", ['contains(X.input.names, "a")', "length(X.input.names)", '["a-${X.id}"]'])
+def test_the_index_comes_first_even_if_the_block_is_always_off(splat_ls, use):
+    files = files_with(SINGLE % use, RESOURCE.replace(SWITCH, "count = 0"))
+    first = next(action.title for action in menu(files) if "length(t" not in action.title)
+    assert first.endswith("(fails while that block is off)")
+    splat_ls.write(files)
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == files["main.tf"]
+
+
+def test_length_of_an_unknown_type_keeps_counting_the_attribute():
+    source = f'module "x" {{\n  source = "example/x/aws"\n  {SWITCH}\n}}\n'
+    fixes = [action.title for action in menu(files_with(SINGLE % "length(X.names)", source)) if "Use" in action.title]
+    assert fixes[0].startswith("Use `module.x[0].names`")
 
 
 def test_null_needs_no_warning_if_its_readers_are_off_too():

@@ -229,8 +229,8 @@ resource "terraform_data" "a" {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -293,8 +293,8 @@ resource "terraform_data" "a" {
 #> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -355,7 +355,7 @@ resource "terraform_data" "a" {
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
-#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -369,7 +369,7 @@ resource "terraform_data" "a" {
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `module.m[*].subnets[count.index]` (may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -451,7 +451,7 @@ resource "terraform_data" "a" {
   input = other_thing.shuffle.result[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.shuffle` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.shuffle[0].result[count.index]`
-#> manual: Use `other_thing.shuffle[*].result[count.index]`
+#> guess: Use `other_thing.shuffle[*].result[count.index]` (all instances)
 }
 
 resource "terraform_data" "a" {

@@ -17,7 +17,7 @@ output "a" { value = try(terraform_data.three.id, []) }
 locals { a = can(terraform_data.one.id) }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> manual: Use `terraform_data.one[*].id`
+#> guess: Use `terraform_data.one[*].id` (all instances)
 
 locals { a = try(terraform_data.site[*], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
@@ -28,7 +28,7 @@ locals { a = try(terraform_data.site[*], []) }
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].input`
-#> manual: Use `terraform_data.one[*].input`
+#> guess: Use `terraform_data.one[*].input` (all instances)
 
 locals { a = try(var.hosts.name, {}) }
 #>               ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name` (the fallback always wins)
