@@ -46,7 +46,8 @@ class SameCount(Record):
     @property
     def note(self) -> str:
         """The words of a note that points at `reader`."""
-        return f"If `{self.reader.address}` should go away with `{self.source.address}`, give it the same `count`"
+        advice = f"If `{self.reader.address}` should go away with `{self.source.address}`, give it the same `count`"
+        return f"{advice}. It's declared"
 
     def edits(self, skipped_files: Collection[str]) -> tuple[dict[str, tuple[TextEdit, ...]], list[str]]:
         """Returns the edits by file path, and the addresses of the blocks that the author may have to move."""
@@ -118,8 +119,11 @@ def _has_count_to_copy(module: Module, block: Declaration) -> bool:
 
 
 def _takes_count(module: Module, block: Declaration) -> bool:
-    """Returns whether the engines would accept a `count` in a block."""
+    """Returns whether a block can get a `count` without failing, or changing other code in silence."""
     if block.block.type not in REPEATED_BLOCKS or block.repetition is not Repetition.SINGLE or block.is_overridden:
+        return False
+    # A reference to the whole block would become a list without any finding, as in `value = module.net`.
+    if not all(AttributeContext(module, placed).takes_addresses for placed in module.mentioning_whole(block.address)):
         return False
     # The target of an `import` would lack its index.
     for _, _, placed in module.mentioning_as_written(block.address):

@@ -60,7 +60,7 @@ def with_fixes(files, choose):
 
 
 def first_fix(files):
-    return menu(files, at=STALE)[0]
+    return next(action for action in menu(files, at=STALE) if action.title.startswith("Use"))
 
 
 def same_count(files):

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.moves import moved
-from tests.support.optional_blocks import MODULE, RESOURCE, action_with, applied, files_with
+from tests.support.optional_blocks import MODULE, RESOURCE, action_with, applied, files_with, menu
 
 ONE_OUTPUT = 'output "a" { value = X.id }\n'
 TWO_OUTPUTS = ONE_OUTPUT + 'output "b" { value = [X.id] }\n'
@@ -61,7 +61,7 @@ def test_otherwise_only_a_doubt_gets_the_reminder(source, rest):
 def test_the_command_waits_for_the_move(splat_ls, source, rest):
     splat_ls.write(files_with(ONE_OUTPUT + rest, source))
     report = splat_ls("check").out
-    assert ("adding a `moved` block with `from = " in report) is ((source, rest) in NEEDED)
+    assert ("add a `moved` block with `from = " in report) is ((source, rest) in NEEDED)
     is_unneeded = (source, rest) in UNNEEDED
     assert ("(may need a `moved` block)" in report) is not is_unneeded
     splat_ls("fix --unsafe")
@@ -70,7 +70,7 @@ def test_the_command_waits_for_the_move(splat_ls, source, rest):
 
 def test_the_note_gives_the_block(splat_ls):
     splat_ls.write(files_with(ONE_OUTPUT, MODULE))
-    assert "a `moved` block with `from = module.x` and `to = module.x[0]` at x.tf:3:1" in splat_ls("check").out
+    assert "a `moved` block with `from = module.x` and `to = module.x[0]` to avoid" in splat_ls("check").out
 
 
 @pytest.mark.parametrize(
@@ -81,8 +81,8 @@ def test_the_note_gives_the_block(splat_ls):
         (ARGUMENT, "Update the address of `module.x` with a `moved` block"),
     ],
 )
-def test_the_move_is_offered_on_any_reference(readers, title):
-    assert update(files_with(readers, MODULE)).title == title
+def test_the_move_comes_first_on_any_reference(readers, title):
+    assert menu(files_with(readers, MODULE))[0].title == title
 
 
 def test_a_single_reference_without_a_move_only_has_its_own_fixes():

@@ -100,6 +100,7 @@ def test_a_module_that_is_too_old_for_moves_gets_a_reminder():
         (READER.replace("{\n", "{\n  lifecycle { enabled = var.other }\n"), SWITCH),
         (READER.replace("X.id", "var.on ? X.id : null"), SWITCH),
         (READER.replace("X.id", "try(X.id, null)"), SWITCH),
+        (CALL + 'output "all" { value = module.a }\n', SWITCH),
         (READER, "count = 2"),
         (READER, "count = 1"),
         (READER + 'import {\n  to = terraform_data.a\n  id = "a"\n}\n', SWITCH),
@@ -121,6 +122,10 @@ def test_it_is_withheld(text, count):
     assert same_count(files) is None
 
 
+def test_depends_on_is_no_obstacle():
+    assert same_count(files_with(READER + 'resource "terraform_data" "b" { depends_on = [terraform_data.a] }\n'))
+
+
 def test_an_import_of_another_block_is_no_obstacle():
     other = 'resource "aws_vpc" "a" {}\nimport {\n  to = aws_vpc.a\n  id = terraform_data.a.id\n}\n'
     assert same_count(files_with(READER + other))
@@ -129,7 +134,7 @@ def test_an_import_of_another_block_is_no_obstacle():
 @pytest.mark.parametrize(("reader", "has_note"), [(READER, True), ('output "a" { value = X.id }\n', False)])
 def test_the_command_line_only_mentions_it(splat_ls, reader, has_note):
     splat_ls.write(files_with(reader))
-    note = "note: If `terraform_data.a` should go away with `terraform_data.x`, give it the same `count` at main.tf:1:1"
+    note = "note: If `terraform_data.a` should go away with `terraform_data.x`, give it the same `count`. It's"
     assert (note in splat_ls("check").out) is has_note
     splat_ls("fix --unsafe")
     assert "count" not in splat_ls.read("main.tf")

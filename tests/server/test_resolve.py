@@ -7,6 +7,7 @@ from lsprotocol.types import MessageType
 
 from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING, TITLE
 from tests.support.editor import LITERALS, Editor
+from tests.support.moves import moved
 from tests.support.terraform import write
 
 AMBIGUOUS = 'output "one" { value = jsonencode({ Resource = aws_eip.a.id }) }\n'
@@ -99,7 +100,26 @@ def test_the_light_bulb_offers_the_move_for_a_single_reference(editor):
     file = editor.open("main.tf", call + 'resource "aws_eip" "b" { instance = module.a.id }\n')
     (offered,) = updates(file, file.text.index("a.id"))
     assert offered["title"] == "Update all references to `module.a`, and add a `moved` block"
+    resolved = editor.ask("codeAction/resolve", offered)
+    assert "  to   = module.a[0]\n" in file.after(resolved)
+    assert resolved["command"]["arguments"][0].startswith("Added the `moved` block.")
+
+
+def test_a_reference_in_a_test_shows_a_new_count_too(editor, tmp_path):
+    write(tmp_path, {"a.tftest.hcl": 'run "a" {\n  assert { condition = module.a.id != "" }\n}\n'})
+    file = editor.open("main.tf", 'module "a" {\n  source = "example/a/aws"\n  count  = var.on ? 1 : 0\n}\n')
+    (offered,) = updates(file)
     assert "  to   = module.a[0]\n" in file.after(editor.ask("codeAction/resolve", offered))
+
+
+@pytest.mark.parametrize(("target", "is_moved"), [("module.m.aws_eip.a", True), ("module.m.aws_eip.b", False)])
+@pytest.mark.parametrize("trigger", [1, AUTOMATIC])
+def test_a_move_in_a_caller_makes_the_move_necessary(editor, tmp_path, target, is_moved, trigger):
+    files = {"main.tf": 'module "m" { source = "./m" }\n', "moves.tf": moved("aws_eip.old", target)}
+    write(tmp_path, {**files, "m/main.tf": OPTIONAL + KEYLESS})
+    file = editor.open("m/main.tf", OPTIONAL + KEYLESS)
+    (offered,) = updates(file, trigger=trigger)
+    assert (moved("aws_eip.a", "aws_eip.a[0]") in file.after(editor.ask("codeAction/resolve", offered))) is is_moved
 
 
 async def test_the_reminder_is_a_warning(tmp_path):

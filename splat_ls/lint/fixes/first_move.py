@@ -28,7 +28,13 @@ class FirstMove(Enum):
     IN_DOUBT = "the block may be replaced, but only the author can prevent that"
 
 
-def first_move(module: Module, block: Declaration) -> FirstMove:
+def first_move(module: Module, block: Declaration, *, asks_callers: bool = True) -> FirstMove:
+    """Returns whether `block` needs the move, assuming that its `count` is new.
+
+    A `moved` block in a caller keeps the engines from moving a resource too.
+    A finding mustn't depend on such a block, because no edit of a caller renews that finding.
+    So a rule turns `asks_callers` off.
+    """
     if block.block.type not in ("resource", "module"):
         return FirstMove.UNNEEDED
     for move in module.moves_naming(block.address):
@@ -38,12 +44,14 @@ def first_move(module: Module, block: Declaration) -> FirstMove:
             return FirstMove.UNNEEDED
     sources = list(moved_steps(module, block, "from"))
     targets = list(moved_steps(module, block, "to"))
-    if block.block.type == "resource" and not sources and not targets:
+    is_moved_by_engine = block.block.type == "resource" and not sources and not targets
+    if is_moved_by_engine and not (asks_callers and module.sources.is_moved_by_caller(block.address)):
         return FirstMove.UNNEEDED
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
     # For example, the new move makes a cycle with a move from `module.x.r` to `module.x[0].r`.
+    is_moved_away = any(not steps for steps in sources)
     names_instance = any(steps and not isinstance(steps[0], AttributeStep) for steps in (*sources, *targets))
-    if names_instance or not all(sources):
+    if is_moved_away or names_instance:
         return FirstMove.IN_DOUBT
     is_editable = is_linted(block.path) and not block.is_broken
     if not is_editable or lacks_moved_blocks(module) or has_overridden_count(module, block):
