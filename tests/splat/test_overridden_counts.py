@@ -2,7 +2,9 @@
 
 import pytest
 
-from splat_ls.lint.fixes.fix import Applicability
+from splat_ls.hcl.syntax.tree import Tree
+from splat_ls.lint.fixes.fix import Applicability, Caveat
+from splat_ls.terraform.module.module import Module
 from tests.support.findings import findings_of
 from tests.support.rewrites import menu
 
@@ -106,6 +108,7 @@ def test_an_index_may_still_be_meant_for_each_instance(splat_ls, argument, overr
 def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code, repair):
     finding = only_finding(module(READER % code, argument, override))
     assert finding.fixes[0].replacement == repair
+    assert Caveat.OVERRIDE in finding.fixes[0].warnings
     assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
 
 
@@ -135,6 +138,55 @@ def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code
 def test_other_evidence_from_an_override(text, argument, override):
     finding = only_finding(module(text, argument, {"override.tf": override}))
     assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
+
+
+KEYS = 'for_each = toset(["a", "b"])'
+SETS_KEYS = {"override.tf": 'resource "aws_instance" "x" { for_each = toset(["c", "d"]) }\n'}
+OUTPUT = 'output "a" { value = %s }\n'
+
+
+@pytest.mark.parametrize(
+    ("code", "argument", "override"),
+    [
+        ("aws_instance.x[*].id", KEYS, SETS_KEYS),
+        ('join(",", [aws_instance.x[*].id])', "count = local.size", SETS_LOCAL),
+        ('join(",", [aws_instance.x[*].id])', "", SETS_COUNT),
+        ("aws_instance.x[*].idd", "count = local.size", SETS_LOCAL),
+        ("aws_instance.x[0].idd", "count = var.n", SETS_COUNT),
+    ],
+)
+def test_a_repair_that_is_right_either_way_stays_automatic(code, argument, override):
+    fix = only_finding(module(OUTPUT % code, argument, override)).fixes[0]
+    assert fix.applicability.is_opt_in
+    assert Caveat.OVERRIDE not in fix.warnings
+
+
+@pytest.mark.parametrize(
+    ("code", "argument", "override"),
+    [
+        ("aws_instance.x[*].id", "", SETS_KEYS),
+        ('join(",", aws_instance.x.id)', "", SETS_COUNT),
+        ("[aws_instance.x.id]", "count = var.n", SETS_COUNT),
+    ],
+)
+def test_a_repair_for_an_added_repetition_or_a_switch_has_a_warning(code, argument, override):
+    fix = only_finding(module(OUTPUT % code, argument, override)).fixes[0]
+    assert fix.applicability is Applicability.MANUAL
+    assert "relies on an override file" in fix.title
+
+
+def test_a_cached_answer_follows_the_first_override_file():
+    trees = {"main.tf": Tree.of('resource "aws_instance" "x" { count = 2 }\n')}
+    plain = Module.of(trees)
+    assert plain.cached("answer", lambda: plain.has_overrides) is False
+    edited = plain.edited(lambda: {**trees, "override.tf": Tree.of("")})
+    assert edited.cached("answer", lambda: edited.has_overrides) is True
+
+
+def test_the_search_for_an_override_follows_a_long_chain_of_locals():
+    chain = "".join(f"locals {{ n{number + 1} = local.n{number} + 0 }}\n" for number in range(1000))
+    text = "locals { n0 = local.size }\n" + chain + READER % "aws_instance.x.id"
+    assert Caveat.OVERRIDE in only_finding(module(text, "count = local.n1000", SETS_LOCAL)).fixes[0].warnings
 
 
 def test_an_overridden_switch_keeps_its_findings():
@@ -173,11 +225,13 @@ def test_an_idiom_stays(splat_ls, argument, override, code):
     assert fixed(splat_ls, IDIOM_COMMAND, module(text, argument, override)) == text
 
 
-@pytest.mark.parametrize(("ours", "theirs"), [("2", "local.size"), ("local.size", "2")])
-def test_an_index_may_wrap_around_without_the_override(splat_ls, ours, theirs):
+@pytest.mark.parametrize(
+    ("ours", "theirs", "block"), [("2", "local.size", "aws_instance.x"), ("local.size", "2", "aws_eip.reader")]
+)
+def test_an_index_may_wrap_around_without_the_override(splat_ls, ours, theirs, block):
     text = COUNTED_READER % (ours, "element(aws_instance.x[*].id, count.index)")
     splat_ls.write(module(text, f"count = {theirs}", {"override.tf": "locals { size = 2 }\n"}))
-    assert "An override file decides how many instances a block has" in splat_ls(IDIOM_COMMAND).out
+    assert f"An override file decides how many instances `{block}` has" in splat_ls(IDIOM_COMMAND).out
     assert splat_ls.read("main.tf") == text
 
 

@@ -28,7 +28,6 @@ from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.expected_type import expectation
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.overridden_counts import reads_overridden_count
 from splat_ls.terraform.semantic.readers import final_uses, is_opaque, parameter_for
 from splat_ls.terraform.semantic.references import block_reference
 from splat_ls.terraform.semantic.splat_site import SplatRole
@@ -44,7 +43,6 @@ def has_other_reading(before: NodeContext, after: NodeContext) -> bool:
         or _takes_key_of_outer_loop(before, after)
         or _indexes_unknown_type(after)
         or _passes_unknown_as_list(before, after)
-        or reads_overridden_count(after)
     )
 
 

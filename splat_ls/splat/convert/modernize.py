@@ -36,7 +36,7 @@ from splat_ls.terraform.module.required_version import lacks_one_function, lacks
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.module.variables import is_nullable
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.overridden_counts import reads_overridden_count
+from splat_ls.terraform.semantic.overridden_counts import overridden_block
 from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.undeclared import undeclared_references
@@ -140,7 +140,7 @@ def _empty_string_as_one(idiom: OldIdiom) -> Iterator[Conversion]:
     splat, *later = idiom.splats
     if later or idiom.fallback_code != '""' or not names_switch(context, splat.site.source):
         return
-    if not lacks_one_function(context.module) and _accepts_null(context) and not reads_overridden_count(context):
+    if not lacks_one_function(context.module) and _accepts_null(context) and not overridden_block(context):
         yield Conversion(
             f"one({splat.source_code}[*]{splat.each_code})",
             remark='gives null instead of ""',
@@ -195,7 +195,7 @@ def length_check_as_one(context: NodeContext) -> Iterator[Conversion]:
             address = context.placed.text_of(counted).removesuffix("[*]")
         case _:
             return
-    if lacks_one_function(context.module) or _mistake_in(context) or reads_overridden_count(context):
+    if lacks_one_function(context.module) or _mistake_in(context) or overridden_block(context):
         return
     block = context.module.declaration(address)
     reference = unwrap(conditional.yes)

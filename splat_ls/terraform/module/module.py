@@ -59,7 +59,14 @@ from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, owner_address, tfvars_address
 from splat_ls.terraform.index.environments import ENVIRONMENTS
-from splat_ls.terraform.index.module_index import ADDRESSES, MOVED_ADDRESSES, bare_mention, mention, move_dependency
+from splat_ls.terraform.index.module_index import (
+    ADDRESSES,
+    MOVED_ADDRESSES,
+    OVERRIDE_FILES,
+    bare_mention,
+    mention,
+    move_dependency,
+)
 from splat_ls.terraform.index.overrides import is_replaced
 from splat_ls.terraform.index.sources import Files, Sources, presence_dependency
 from splat_ls.terraform.index.template_file import TEMPLATES, TemplateFile
@@ -157,6 +164,11 @@ class Module:
         """Returns all declarations of an address, in the order the engine reads them. Overrides aren't applied."""
         self.record(address)
         return self.database.sources.index.written(address)
+
+    @property
+    def has_overrides(self) -> bool:
+        self.record(OVERRIDE_FILES)
+        return self.database.sources.index.has_overrides
 
     def is_replaced(self, placed: PlacedAttribute) -> bool:
         """Returns whether an override file replaces an attribute. If so, the engine never evaluates the attribute."""
