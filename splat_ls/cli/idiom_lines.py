@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from splat_ls.base.record import replace
 from splat_ls.base.span import Span
+from splat_ls.cli.linked_findings import Links
 from splat_ls.cli.linter import Linter
 from splat_ls.cli.options import FileOptions
 from splat_ls.cli.problem import Problem
@@ -32,12 +33,14 @@ def staying_idioms(linter: Linter, files: Iterable[str]) -> list[str]:
     return ["These old idioms stay as they are, which is often fine:", *dict.fromkeys(lines)] if lines else []
 
 
-def pointer_to_rule(linter: Linter, files: Iterable[str], paths: Sequence[str], options: FileOptions) -> Iterator[str]:
-    """Yields the command that rewrites idioms, if `files` have an idiom that the command would rewrite."""
+def pointer_to_rule(linter: Linter, links: Links, paths: Sequence[str], options: FileOptions) -> Iterator[str]:
+    """Yields the command that rewrites idioms, if a checked file has an idiom that the command would rewrite."""
     if options.select or STDIN in paths or not linter.selection.includes(LegacyIdiom.code):
         return
-    undecided = (path for path in files if not _mentions_rule(linter.workspace.settings(path)))
-    if any(idiom.fix for _, idiom in _idioms(linter, undecided)):
+    undecided = (path for path in links.files if not _mentions_rule(linter.workspace.settings(path)))
+    rewritable = (path for path in undecided if any(idiom.fix for _, idiom in _idioms(linter, [path])))
+    # Require a fix that the file may get, because another module that shares the file may need the idiom.
+    if any(links.has_automatic_fix(path, LegacyIdiom.code) for path in rewritable):
         with_rule = replace(options, select=(LegacyIdiom.code,))
         command = command_line(["splat-ls", "fix", "--unsafe"], with_rule, list(map(shown_path, paths)))
         yield f"To modernize old idioms, run `{command}`."

@@ -7,8 +7,8 @@ Output formats, summaries and editor actions only show the result, so they can't
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Collection, Sequence
-from enum import Enum
+from collections.abc import Callable, Iterable, Sequence
+from enum import Enum, auto
 from functools import cached_property
 
 from splat_ls.base.record import replace
@@ -24,17 +24,17 @@ from splat_ls.workspace.git import repository_root
 from splat_ls.workspace.walk import Listing, walk
 
 
-class Limit(Enum):
+class FileLimit(Enum):
     """Why a file may not get all of its automatic fixes. An `OldSign` is the third reason."""
 
-    MAY_BE_IGNORED = "no automatic fixes"
+    MAY_BE_IGNORED = auto()
     """The file matches `.gitignore`, while neither Git nor its index shows if the file is committed.
 
     Such a file is checked, because it may be committed.
     It isn't edited unasked, because Git may be unable to restore it.
     """
 
-    LINKED = "only portable fixes"
+    LINKED = auto()
     """A module that isn't checked shares the file through a symbolic link.
 
     A fix that's right in one module can break another, whose declarations differ.
@@ -44,43 +44,50 @@ class Limit(Enum):
 
 
 class FixLimits:
-    """The limits of `files`, which are checked together.
+    """The limits of some files that are checked together.
 
+    `maybe_ignored` comes from `maybe_ignored_targets`.
     `is_asked_for` says whether the user has named or opened a file. Such a file may be edited even if it's ignored.
-    `searched` has the listings of the search that found `files`. If it's None, their repositories are searched.
+    `find_linked` is only called once links matter, because it may list a whole repository.
     """
 
     def __init__(
-        self, files: Collection[str], is_asked_for: Callable[[str], object], searched: list[Listing] | None = None
+        self, maybe_ignored: set[str], is_asked_for: Callable[[str], object], find_linked: Callable[[], set[str]]
     ) -> None:
-        self._files = [path for path in files if os.path.isabs(path)]  # An untitled document has no links.
+        self._maybe_ignored = maybe_ignored
         self._is_asked_for = is_asked_for
-        self._searched = searched
+        self._find_linked = find_linked
 
-    def of(self, path: str, module: Module | None = None) -> Limit | OldSign | None:
+    def of(
+        self, path: str, module: Module | None = None, findings: Iterable[Finding] | None = None
+    ) -> FileLimit | OldSign | None:
         """Returns the strictest limit of a file, or None if the file may get all fixes.
 
+        Pass the file's `findings` to skip the search for links if no finding has an automatic fix.
         Pass the file's `module` to learn of Terraform 0.11 too.
         `demoted` needs no module, because the findings of an old module never have automatic fixes (see `_offered` in
         `runner/attribute_checker.py`).
         """
         if self.may_be_ignored(path):
-            return Limit.MAY_BE_IGNORED
+            return FileLimit.MAY_BE_IGNORED
         if module and (sign := sign_of_old_module(module)):
             return sign
-        return Limit.LINKED if path in self.linked else None
+        # Count the other uses too, because linked files only share a finding if its other uses have the same fixes.
+        if findings is not None and not any(use.best_fix for own in findings for use in (own, *own.other_uses)):
+            return None
+        return FileLimit.LINKED if path in self.linked else None
 
     def demoted(self, path: str, findings: Sequence[Finding], tree: Tree, settings: Settings) -> Sequence[Finding]:
         """Returns the findings of a file. A fix that the file may not get becomes `MANUAL`.
 
         In a linked file, a finding gets its portable fixes instead, which come from a check in an empty module.
-        That doesn't apply if the real module leaves the finding to the author, because no fix may become automatic.
+        A finding that the real module leaves to the author keeps its own fixes, because no fix may become automatic.
         """
         limit = self.of(path)
         if limit is None:
             return findings
         portable = {}
-        if limit is Limit.LINKED:
+        if limit is FileLimit.LINKED:
             # Ignore the attributes that can't be checked. The check in the file's real module reports them.
             in_empty_module = check_file(tree, Module.of({}), settings, RULES, on_unchecked=lambda _: None)
             portable = {(finding.code, finding.location_key): finding.fixes for finding in in_empty_module}
@@ -95,46 +102,48 @@ class FixLimits:
         return list(map(demote, findings))
 
     def may_be_ignored(self, path: str) -> bool:
-        """Returns whether a file has `Limit.MAY_BE_IGNORED`. Unlike `of`, this doesn't search for links."""
-        targets = self._maybe_ignored_targets
+        """Returns whether a file has `FileLimit.MAY_BE_IGNORED`."""
+        targets = self._maybe_ignored
         return bool(targets) and os.path.realpath(path) in targets and not self._is_asked_for(path)
 
     @cached_property
     def linked(self) -> set[str]:
-        """The paths in `files` that a symbolic link connects to a path outside `files`, in either direction.
+        return self._find_linked()
 
-        For example, if `a/main.tf` links to `b/main.tf` and `files` has only one of the two, that one is included.
-        Links are only searched for in the same Git repository.
-        """
-        others = (path for listing in self._in_repositories for path in listing.files if path not in self._on_disk)
-        linked_elsewhere = {os.path.realpath(path) for path in others if os.path.islink(path)}
-        unshared = self._on_disk.keys() - linked_elsewhere
-        return {path for key, path in self._on_disk.items() if _target(key) not in unshared}
 
-    @cached_property
-    def _maybe_ignored_targets(self) -> set[str]:
-        """The real paths that may be ignored. The real path decides, because an edit of a link changes its target.
+def list_repositories(files: Iterable[str]) -> list[Listing]:
+    """Lists all folders of the Git repositories that have `files`. Don't keep the result, because it can be large."""
+    folders = {os.path.dirname(path) for path in files if os.path.isabs(path)}
+    roots = {repository_root(os.path.realpath(folder)) for folder in folders}
+    return [listing for root in roots if root for listing in walk(root, is_excluded=lambda _: False)]
 
-        So if only a link matches `.gitignore`, and the search has found its target too, that target can be edited.
-        """
-        listings = self._in_repositories if self._searched is None else self._searched
-        matching = {path for listing in listings for path in listing.maybe_ignored}
-        if not matching:
-            return set()
-        others = (path for listing in listings for path in listing.files if path not in matching)
-        unignored = {os.path.realpath(path) for path in others if not os.path.islink(path)}
-        return set(map(os.path.realpath, matching)) - unignored
 
-    @cached_property
-    def _in_repositories(self) -> list[Listing]:
-        roots = set(map(repository_root, set(map(os.path.dirname, self._on_disk))))
-        return [listing for root in roots if root for listing in walk(root, is_excluded=lambda _: False)]
+def linked_files(files: Iterable[str], listings: Iterable[Listing]) -> set[str]:
+    """Returns the paths in `files` that a symbolic link connects to another path in `listings`, in either direction.
 
-    @cached_property
-    def _on_disk(self) -> dict[str, str]:
-        """The `files` by a key that only resolves their folders, so that a link and its target get different keys."""
-        folders = {folder: os.path.realpath(folder) for folder in set(map(os.path.dirname, self._files))}
-        return {os.path.join(folders[os.path.dirname(path)], os.path.basename(path)): path for path in self._files}
+    For example, if `a/main.tf` links to `b/main.tf` and `files` has only one of the two, that one is included.
+    """
+    paths = [path for path in files if os.path.isabs(path)]  # An untitled document has no links.
+    # Only resolve the folders, so that a link and its target get different keys.
+    folders = {folder: os.path.realpath(folder) for folder in set(map(os.path.dirname, paths))}
+    on_disk = {os.path.join(folders[os.path.dirname(path)], os.path.basename(path)): path for path in paths}
+    others = (path for listing in listings for path in listing.files if path not in on_disk)
+    linked_elsewhere = {os.path.realpath(path) for path in others if os.path.islink(path)}
+    unshared = on_disk.keys() - linked_elsewhere
+    return {path for key, path in on_disk.items() if _target(key) not in unshared}
+
+
+def maybe_ignored_targets(listings: Sequence[Listing]) -> set[str]:
+    """Returns the real paths that may be ignored. The real path decides, because an edit of a link changes its target.
+
+    So if only a link matches `.gitignore`, and the search has found its target too, that target can be edited.
+    """
+    matching = {path for listing in listings for path in listing.maybe_ignored}
+    if not matching:
+        return set()
+    others = (path for listing in listings for path in listing.files if path not in matching)
+    unignored = {os.path.realpath(path) for path in others if not os.path.islink(path)}
+    return set(map(os.path.realpath, matching)) - unignored
 
 
 def _target(path: str) -> str:

@@ -1,6 +1,7 @@
 """If neither Git nor its index can be read, a file that matches `.gitignore` is checked, but not edited unasked."""
 
 import asyncio
+import gc
 import json
 import subprocess
 import sys
@@ -8,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from splat_ls.workspace.walk import Listing
 from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING
 from tests.support.editor import Editor
 from tests.support.folders import git, write
@@ -288,3 +290,21 @@ def test_a_local_in_such_a_file_gets_its_fix_once_the_file_is_open(tmp_path):
     assert not offers_fix_of_local(file)
     editor.open("generated.tf", HOSTS)
     assert offers_fix_of_local(file)
+
+
+def test_a_named_file_with_only_a_manual_fix_needs_no_git(splat_ls, monkeypatch):
+    splat_ls.write({"main.tf": 'resource "aws_eip" "a" { count = 2 }\noutput "a" { value = aws_eip.a.id }\n'})
+    commands = record_commands(monkeypatch)
+    assert "1 finding left" in splat_ls("fix main.tf").out
+    assert commands == []
+
+
+def test_the_server_keeps_no_listing_after_a_light_bulb(tmp_path):
+    def count_listings():
+        gc.collect()
+        return sum(isinstance(value, Listing) for value in gc.get_referents(*gc.get_objects()))
+
+    file = Editor(tmp_path).open("main.tf", OLD)
+    before = count_listings()
+    assert file.actions(OLD.index(".*"), triggerKind=AUTOMATIC)
+    assert count_listings() <= before
