@@ -18,6 +18,8 @@ resource "aws_vpc" "never" { count = 0 }
 resource "aws_vpc" "single" {}
 resource "aws_subnet" "many" { count = var.n }
 resource "aws_subnet" "two" { count = 2 }
+resource "aws_subnet" "three" { count = 3 }
+resource "aws_subnet" "keyed" { for_each = toset(var.ids) }
 resource "other_thing" "a" { count = var.on ? 1 : 0 }
 resource "aws_iam_role_policy" "a" { count = var.on ? 1 : 0 }
 resource "terraform_data" "account" {
@@ -36,6 +38,7 @@ MAY_BE_SEVERAL = "if `aws_subnet.many` has several instances, which splat-ls can
 JOIN_OF_MANY = f"`join` gives more than the first value {MAY_BE_SEVERAL}"
 OTHER_ORDER = "could change the order in which resources are created"
 OTHER_COUNT = "It's only rewritten if the splat reads a block with the same `count` expression as this one"
+NOT_DIRECT = "It's only rewritten if the splat reads a `resource` or `data` block directly"
 UNKNOWN_TYPE = "and splat-ls doesn't know the value's type"
 OLD_MODULE = """resource "aws_vpc" "a" { count = "${var.on ? 1 : 0}" }
 output "id" { value = "${join("", aws_vpc.a.*.id)}" }
@@ -84,7 +87,8 @@ def reason(splat_ls, text, files=None):
         ("concat(aws_vpc.a[*].id, [<<-END\n  a\n  END\n])[0]", "The result wouldn't parse"),
         ('join("", aws_vpc.single[*].id)', "`aws_vpc.single` has no `count`"),
         ("element(var.disks[*].name, 0)", "The splat's source isn't known to be a list"),
-        ("element(var.hosts[*].name, 0)", "The splat's source isn't a `resource` or `data` block"),
+        ("element(var.hosts[*].name, 0)", NOT_DIRECT),
+        ("element(values(aws_subnet.keyed)[*].id, 0)", NOT_DIRECT),
         ('join("", module.net[*].id)', f"An index would only wait for one output of `module.net`, which {OTHER_ORDER}"),
         ("element(aws_subnet.many[*].id, 0)", f"An index {OTHER_ORDER} {MAY_BE_SEVERAL}"),
         ("element(aws_subnet.two[*].id, 0)", f"`aws_subnet.two` has several instances, so an index {OTHER_ORDER}"),
@@ -129,6 +133,10 @@ def test_the_reason_for_an_idiom(splat_ls, code, expected):
     ("text", "expected"),
     [
         (READER % (6, "aws_subnet.many"), "The index wraps around if `aws_subnet.many` has too few instances, which"),
+        (READER % ("var.n", "aws_subnet.two"), "The index wraps around if `aws_subnet.two` has too few instances"),
+        (READER % (3, "aws_subnet.two"), "`aws_subnet.two` has fewer instances than this block, so the index wraps"),
+        (READER % (2, "aws_subnet.three"), OTHER_COUNT),
+        (READER % ("var.on ? length(aws_subnet.many) : 0", "aws_subnet.many"), OTHER_COUNT),
         (READER % ("var.on ? 1 : 0", "aws_subnet.many"), OTHER_COUNT),
         (READER.replace(".id", ".name") % ("length(var.hosts)", "var.hosts"), OTHER_COUNT),
         (OUTPUT % "element(aws_subnet.many[*].id, count.index)", OTHER_COUNT),

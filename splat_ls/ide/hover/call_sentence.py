@@ -113,10 +113,10 @@ def _element(context: NodeContext, list_: NodeContext) -> str:
 
 
 def _has_fallback(list_: NodeContext) -> bool:
-    """Returns whether a list is never empty because of its last part, like `concat(x[*].id, [""])`."""
+    """Returns whether a list is never empty because of one of its parts, like `concat(x[*].id, [""])`."""
     match list_.node:
-        case Call(name="concat" | "coalescelist", arguments=(*_, last), expand=False):
-            return bool(public_length(list_.value(last)))
+        case Call(name="concat" | "coalescelist", arguments=parts, expand=False):
+            return any(public_length(list_.value(part)) for part in parts)
     return False
 
 

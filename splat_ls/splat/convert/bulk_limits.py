@@ -224,7 +224,7 @@ def _limits_of_index(splat: Splat, index: str) -> Iterator[Limit]:
     if block and block.block.type == "module" and index == "0":
         yield Limit(f"an index would only wait for one output of `{block.address}`, which {_OTHER_ORDER}")
     if block is None or block.block.type not in ("resource", "data"):
-        yield Limit("the splat's source isn't a `resource` or `data` block")
+        yield Limit("it's only rewritten if the splat reads a `resource` or `data` block directly")
         return
     if block is context.attribute.owner:
         yield Limit(f"`{block.address}` refers to itself")

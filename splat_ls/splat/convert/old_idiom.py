@@ -7,12 +7,15 @@ A reason that rests on a missing type or `count` says that splat-ls doesn't know
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 from typing import Final
 
 from splat_ls.base.record import Record
+from splat_ls.hcl.evaluate.evaluate import evaluate
 from splat_ls.hcl.syntax.nodes import (
     AttributeStep,
     Call,
+    Conditional,
     Expression,
     Traversal,
     Tuple,
@@ -35,6 +38,7 @@ from splat_ls.terraform.semantic.splats import Splat, splats
 IN_TRY: Final = "a rewrite could change what the `try` or `can` around it catches"
 MAY_NOT_BE_STRING: Final = "`join` turns a number or bool into a string, and splat-ls doesn't know the value's type"
 MAY_BE_COLLECTION: Final = "`try` could make a whole list or map unknown, and splat-ls doesn't know the value's type"
+_OTHER_COUNT: Final = "it's only rewritten if the splat reads a block with the same `count` expression as this one"
 
 
 class OldIdiom(Record):
@@ -165,9 +169,20 @@ def _why_not_own_element(splat: Splat) -> str | None:
         return None
     # Only mention wrapping if the index can pass the end. For example, it's always 0 with `count = var.on ? 1 : 0`.
     reader = context.attribute.owner
-    is_counted = own_repetition(context, Repetition.COUNT) is not None
-    if block is None or not is_counted or (reader and is_switch(context.module, reader)):
-        return "it's only rewritten if the splat reads a block with the same `count` expression as this one"
+    size = size_while_on(context.module, own_repetition(context, Repetition.COUNT))
+    if block is None or size is None or (reader and is_switch(context.module, reader)):
+        return _OTHER_COUNT
+    match size:
+        case Call(name="length", arguments=(counted,)) if whole_block(context, counted) is block:
+            return _OTHER_COUNT
+    ours = evaluate(size, context.scope).data
+    theirs = splat.source_value.length
+    if isinstance(ours, int | Decimal) and theirs:
+        if ours <= theirs:
+            return _OTHER_COUNT
+        # A condition may keep the index in range, as in `count.index < 2 ? element(…) : ""`.
+        if not any(isinstance(parent, Conditional) for parent in context.parents):
+            return f"`{block.address}` has fewer instances than this block, so the index wraps around"
     return f"the index wraps around if `{block.address}` has too few instances, which splat-ls can't rule out"
 
 

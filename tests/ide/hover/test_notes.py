@@ -88,6 +88,7 @@ FIRST_OR = "The first element, or %s if there's none"
         ('element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id, list("")), 0)', FIRST_OR % '`""`'),
         ('element(concat(aws_vpc.a[*].id, [sensitive("a")]), 0)', FIRST_OR % "the fallback"),
         ('element(concat(aws_vpc.a[*].id, [""]), var.n)', WRAPS),
+        ('element(concat([""], aws_vpc.a[*].id), 0)', WRAPS),
         ("element(concat(aws_vpc.a[*].id, aws_subnet.many[*].id), 0)", f"{WRAPS}. Fails if the list is empty"),
         ("element(aws_subnet.many[*].id, var.n)", f"{WRAPS}. Fails if the list is empty"),
         ('coalescelist(aws_vpc.a[*].id, [""])', "The first list that isn't empty"),
