@@ -10,7 +10,18 @@ from typing import TypeAlias
 from splat_ls.base.record import Record, replace
 from splat_ls.hcl.functions.signatures import Trait, has_trait
 from splat_ls.hcl.syntax.items import PlacedAttribute
-from splat_ls.hcl.syntax.nodes import Call, Expression, For, IndexStep, Traversal, Variable, children, step_name, walk
+from splat_ls.hcl.syntax.nodes import (
+    Call,
+    Conditional,
+    Expression,
+    For,
+    IndexStep,
+    Traversal,
+    Variable,
+    children,
+    step_name,
+    walk,
+)
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.module.block_scope import repeating_blocks
@@ -169,13 +180,8 @@ def _copied_from(context: NodeContext, path: _Path) -> Iterator[tuple[NodeContex
         case Call(name="toset", arguments=(inner,), expand=False), [_, *rest]:
             yield context.inside(inner), [_Any.ELEMENT, *rest]  # The keys of a set are its elements.
         case Call(name="merge", arguments=arguments, expand=False), [str(name), *_]:
-            # Follow the last argument that may have the attribute, because that argument replaces the earlier ones.
-            # For example, the `hosts` of `merge(s, { key = k })` comes from `s`.
-            for argument in reversed(arguments):
-                names = context.value(argument).possible_names
-                if names is None or name in names:
-                    yield context.inside(argument), path
-                    return
+            if source := _merged_from([context.inside(argument) for argument in arguments], name):
+                yield source, path
         case Call(name=name, arguments=(inner, *others), expand=False), _ if has_trait(name, Trait.KEEPS_ELEMENTS):
             # Don't follow a key, because functions such as `values` renumber the elements.
             # Other arguments must be empty, because their elements haven't passed the filter: `concat(x, var.more)`.
@@ -183,3 +189,20 @@ def _copied_from(context: NodeContext, path: _Path) -> Iterator[tuple[NodeContex
                 yield context.inside(inner), path
         case node, _ if optional := optional_collection(context.module, node):
             yield context.inside(optional.collection), path
+
+
+def _merged_from(arguments: list[NodeContext], name: str) -> NodeContext | None:
+    """Returns the argument of `merge` that surely gives an attribute, like `s` in `merge(s, { key = k }).hosts`."""
+    candidates = [argument for argument in arguments if _may_have(argument, name)]
+    if not candidates:
+        return None
+    # The last candidate must surely have the attribute, because an earlier one gives the attribute otherwise.
+    # For example, the `a` of `merge(var.sites, local.filtered)` may come from `var.sites`.
+    last = candidates[-1]
+    is_sure = last.value().possible_names is not None and not isinstance(through_locals(last).node, Conditional)
+    return last if is_sure or len(candidates) == 1 else None
+
+
+def _may_have(argument: NodeContext, name: str) -> bool:
+    names = argument.value().possible_names
+    return names is None or name in names

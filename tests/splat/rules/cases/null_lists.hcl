@@ -322,3 +322,13 @@ locals {
 #>                                    ^^^^^^^^^^^^ warning nullable-list-splat: Fails when `app.hosts` is null
 #> update: Use `coalesce(app.hosts, [])[*]`
 }
+
+### Near miss: an earlier argument of `merge` gives the element that the filter has dropped
+variable "apps" { type = map(object({ hosts = optional(list(string)) })) }
+locals {
+  hosted = { for name, app in var.apps : name => app if app.hosts != null }
+  all    = merge(var.apps, local.hosted)
+  a      = local.all.web.hosts[*]
+#>         ^^^^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `local.all.web.hosts` is null
+#> unsafe: Use `coalesce(local.all.web.hosts, [])[*]`
+}
