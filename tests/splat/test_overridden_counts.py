@@ -89,12 +89,23 @@ def test_the_safe_fix_still_waits_for_every_instance(splat_ls, argument, overrid
     [
         ("", "aws_instance.x.*.id[var.n]", "(aws_instance.x[*].id)[var.n]"),
         ("", "local.all.*.id[0]", "(local.all[*].id)[0]"),
+        ("", "local.wrap.x.*.id[0]", "(local.wrap.x[*].id)[0]"),
         ("count = var.n", "aws_instance.x.*.id[var.n]", "aws_instance.x[var.n].id"),
     ],
 )
 def test_a_block_only_gets_an_index_if_it_has_its_own_count(splat_ls, argument, old, new):
-    text = "locals { all = aws_instance.x }\n" + READER
+    text = "locals { all = aws_instance.x }\nlocals { wrap = { x = aws_instance.x } }\n" + READER
     assert fixed(splat_ls, "fix", module(text % old, argument, SETS_COUNT)) == text % new
+
+
+def test_an_output_gets_no_index_for_a_count_that_an_override_adds(splat_ls):
+    text = 'module "m" { source = "./m" }\n' + READER
+    files = {
+        "main.tf": text % "module.m.node.*.id[0]",
+        "m/main.tf": 'resource "aws_instance" "x" {}\noutput "node" { value = aws_instance.x }\n',
+        "m/override.tf": SETS_COUNT["dev_override.tf"],
+    }
+    assert fixed(splat_ls, "fix", files) == text % "(module.m.node[*].id)[0]"
 
 
 @with_each_override

@@ -38,8 +38,8 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.lint.heuristics.typos import attribute_names
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.overridden_counts import has_overridden_count
-from splat_ls.terraform.semantic.references import address_length, leading_address, whole_block
+from splat_ls.terraform.semantic.overridden_counts import has_overridden_count, may_lose_count
+from splat_ls.terraform.semantic.references import address_length, leading_address
 from splat_ls.terraform.semantic.splats import Splat
 
 
@@ -58,8 +58,7 @@ def must_keep_star(splat: Splat) -> bool:
     A resource with a single instance needs them if `a` isn't a known attribute, because `x[0].a` might be invalid.
     """
     site = splat.site
-    block = whole_block(splat.context, site.source)
-    if block and not block.block.attribute("count") and has_overridden_count(splat.context.module, block):
+    if may_lose_count(splat):
         return True  # Without the override that adds its `count`, the block takes no index.
     address_end = address_length(splat.context, site.traversal)
     if not address_end or site.outer or not _is_literal_index(site.rest[0]):

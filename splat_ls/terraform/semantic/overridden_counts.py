@@ -16,7 +16,8 @@ from splat_ls.terraform.index.file_names import is_override
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import argument_context, binding_iteration, upstream
-from splat_ls.terraform.semantic.references import blocks_in, leading_address, local_of
+from splat_ls.terraform.semantic.references import blocks_in, leading_address, local_of, whole_block
+from splat_ls.terraform.semantic.splats import Splat
 
 
 def has_overridden_count(module: Module, block: Declaration) -> bool:
@@ -56,6 +57,18 @@ def overridden_block(code: NodeContext) -> Declaration | None:
     return owner if reads_block or mentions(code.node, "count") or mentions(code.node, "each") else None
 
 
+def may_lose_count(splat: Splat) -> bool:
+    """Returns whether a splat's source reads a block that may only have a `count` because of an override file."""
+    code = splat.context.inside(splat.site.source)
+    module = code.module
+    if any(has_overridden_repetition(module, block) for block in overridden_sources(code)):
+        return True
+    # Any override file in a called module counts, because an output can pass a whole block on: `module.net.node`.
+    calls = (block for block in blocks_in(code, code.node) if block.block.type == "module")
+    children = (module.child(call.block.labels[0]) for call in calls)
+    return whole_block(code, splat.site.source) is None and any(child and child.has_overrides for child in children)
+
+
 def _is_overridden(module: Module, address: str) -> bool:
     declaration = module.declaration(address)
     if declaration is None:
@@ -76,7 +89,7 @@ def _overridden_addresses(code: NodeContext) -> set[str]:
     for node in walk(code.node):
         if not isinstance(node, Traversal | Variable):
             continue
-        part = code.attribute.context_of(node)
+        part = code if node is code.node else code.attribute.context_of(node)
         if iteration := binding_iteration(part):
             if not code.contains(iteration.source):
                 addresses |= _overridden_addresses(iteration.source)
