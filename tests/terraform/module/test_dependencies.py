@@ -71,7 +71,7 @@ READS = {
     "child": (lambda m: m.child("m").addresses, ("m/main.tf", "id", "name")),
     "mentioning": (lambda m: len([*m.mentioning("var.y")]), REPOINT),
     "mentioning_whole": (lambda m: len([*m.mentioning_whole("var.y")]), REPOINT),
-    "moves_naming": (lambda m: len(m.moves_naming("aws_vpc.a")), ("main.tf", "aws_vpc.old", "aws_vpc.a[0]")),
+    "moves_naming": (lambda m: len(m.moves_naming("aws_vpc.b")), ("main.tf", "aws_vpc.old", "aws_vpc.b[0]")),
     "variables_read": (lambda m: variables_read(m, value_of(m, "local.outer")), REPOINT),
     "variables_behind": (lambda m: variables_behind(m, "local.outer"), REPOINT),
     "variables_behind a cycle": (lambda m: variables_behind(m, "local.loop"), ("main.tf", "local.loop", "1")),
