@@ -85,6 +85,11 @@ def test_the_move_comes_first_on_any_reference(readers, title):
     assert menu(files_with(readers, MODULE))[0].title == title
 
 
+def test_the_move_of_a_block_with_several_instances_comes_last():
+    offered = menu(files_with(ONE_OUTPUT, MODULE.replace("var.on ? 1 : 0", "2")))
+    assert ["Update" in action.title for action in offered] == [False, False, True]
+
+
 def test_a_single_reference_without_a_move_only_has_its_own_fixes():
     assert update(files_with(ONE_OUTPUT)) is None
 
