@@ -51,7 +51,7 @@ def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
 
     index = _with_index(reference)
     is_failing = index is not None and Caveat.FAILS_WHEN_OFF in index.warnings
-    if context.enclosing_try:
+    if context.enclosing_try and not is_failing:
         yield as_unsafe(index)  # Only a failure makes `try` use its fallback.
     yield _without_brackets(reference)
     if _may_be_guarded(context) and not is_failing:
@@ -100,7 +100,10 @@ def _with_index(reference: BlockReference) -> Fix | None:
     fix = replace_node(context, f"{reference.block_code}[0]{reference.steps_code()}")
     if fix is None:
         return None
-    if not context.enclosing_try and any(_fails_in(plan, reference) for plan in context.module.all_plans):
+    # Nothing catches the last argument of `try`, as in `try(var.id, x[0].id)`.
+    call = context.enclosing_try
+    is_caught = call is not None and (call.name == "can" or context.argument_and_fallback is not None)
+    if not is_caught and any(_fails_in(plan, reference) for plan in context.module.all_plans):
         fix = fix.with_warnings([Caveat.FAILS_WHEN_OFF])
     return replace(fix, is_validated_in_plan=not _is_off(context.module.in_plan, reference.block))
 

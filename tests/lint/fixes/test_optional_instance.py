@@ -69,8 +69,11 @@ def test_bulk_edits(splat_ls, reader, old, new):
     assert splat_ls("check").status == (0 if new else 1)
 
 
-def test_no_bulk_edit_writes_an_index_that_surely_fails(splat_ls):
-    files = files_with(OTHER_SWITCH % "X.id" + OFF_IN_DEV)
+@pytest.mark.parametrize(
+    "reader", [OTHER_SWITCH % "X.id", 'variable "site" { default = {} }\n' + SINGLE % "try(var.site.id, X.id)"]
+)
+def test_no_bulk_edit_writes_an_index_that_surely_fails(splat_ls, reader):
+    files = files_with(reader + OFF_IN_DEV)
     splat_ls.write(files)
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == files["main.tf"]
