@@ -64,10 +64,10 @@ class SameCount(Record):
         # Move a new `source` too, because this fix may repair the last reference that shows its `count` to be new.
         blocks = [self.reader, self.source] if self.is_count_new else [self.reader]
         for block in blocks:
-            move = first_move(self.module, block)
-            if move is FirstMove.NEEDED and block.path not in skipped_files:
+            move = first_move(self.module, block, skipped_files)
+            if move is FirstMove.NEEDED:
                 edits[block.path] = tuple(sorted([*edits.get(block.path, ()), move_edit(self.module, block)]))
-            elif move is not FirstMove.UNNEEDED:
+            elif move is FirstMove.IN_DOUBT:
                 unmoved.append(block.address)
         return edits, unmoved
 

@@ -112,14 +112,43 @@ def test_a_reference_in_a_test_shows_a_new_count_too(editor, tmp_path):
     assert "  to   = module.a[0]\n" in file.after(editor.ask("codeAction/resolve", offered))
 
 
-@pytest.mark.parametrize(("target", "is_moved"), [("module.m.aws_eip.a", True), ("module.m.aws_eip.b", False)])
+CALL = 'module "a" {\n  source = "example/a/aws"\n  count  = var.on ? 1 : 0\n}\n'
+CALL_READERS = KEYLESS.replace("aws_eip", "module")
+
+
+def outcome(editor, file, trigger, at=0):
+    """Returns whether the update adds a move, and whether it shows the reminder."""
+    (offered,) = updates(file, at, trigger)
+    resolved = editor.ask("codeAction/resolve", offered)
+    assert "one(" in file.after(resolved)
+    return "moved {" in str(resolved["edit"]), "To avoid being destroyed" in str(resolved.get("command"))
+
+
+@pytest.mark.parametrize(
+    ("text", "target", "expected"),
+    [
+        (OPTIONAL + KEYLESS, "module.m.aws_eip.a", (True, False)),
+        (OPTIONAL + KEYLESS, "module.m.aws_eip.b", (False, False)),
+        (OPTIONAL + KEYLESS, "module.m.aws_eip.a[0]", (False, True)),
+        (CALL + CALL_READERS, "module.m.module.a", (True, False)),
+        (CALL + CALL_READERS, "module.m.module.a[0].aws_eip.b", (False, True)),
+    ],
+)
 @pytest.mark.parametrize("trigger", [1, AUTOMATIC])
-def test_a_move_in_a_caller_makes_the_move_necessary(editor, tmp_path, target, is_moved, trigger):
-    files = {"main.tf": 'module "m" { source = "./m" }\n', "moves.tf": moved("aws_eip.old", target)}
-    write(tmp_path, {**files, "m/main.tf": OPTIONAL + KEYLESS})
-    file = editor.open("m/main.tf", OPTIONAL + KEYLESS)
-    (offered,) = updates(file, trigger=trigger)
-    assert (moved("aws_eip.a", "aws_eip.a[0]") in file.after(editor.ask("codeAction/resolve", offered))) is is_moved
+def test_the_moves_of_a_caller_count(editor, tmp_path, text, target, expected, trigger):
+    # The caller comes after more folders than a check scans.
+    write(tmp_path, {f"a{number}/main.tf": "" for number in range(120)})
+    caller = {"z/main.tf": 'module "m" { source = "../m" }\n', "z/moves.tf": moved("aws_eip.old", target)}
+    write(tmp_path, {**caller, "m/main.tf": text})
+    assert outcome(editor, editor.open("m/main.tf", text), trigger) == expected
+
+
+@pytest.mark.parametrize("trigger", [1, AUTOMATIC])
+def test_a_block_in_a_linked_file_gets_the_reminder_instead_of_its_move(editor, tmp_path, trigger):
+    write(tmp_path, {".git/HEAD": "", "dev/call.tf": CALL, "prod/main.tf": CALL_READERS})
+    (tmp_path / "prod/call.tf").symlink_to(tmp_path / "dev/call.tf")
+    file = editor.open("prod/main.tf", CALL_READERS)
+    assert outcome(editor, file, trigger, at=CALL_READERS.index("a.id")) == (False, True)
 
 
 async def test_the_reminder_is_a_warning(tmp_path):

@@ -2,16 +2,16 @@
 
 Both engines move a resource to `[0]` by themselves, unless a `moved` block names that resource.
 Terraform never does so for a module call, and replaces all resources of the module instead.
-The move does no harm if the block already had its `count`.
+Unless another move contradicts it, the move does no harm if the block already had its `count`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from enum import Enum
 
 from splat_ls.base.span import Span, TextEdit
-from splat_ls.hcl.syntax.nodes import AttributeStep, Step
+from splat_ls.hcl.syntax.nodes import AttributeStep, Step, step_name
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.module.module import Module
@@ -28,10 +28,12 @@ class FirstMove(Enum):
     IN_DOUBT = "the block may be replaced, but only the author can prevent that"
 
 
-def first_move(module: Module, block: Declaration, *, asks_callers: bool = True) -> FirstMove:
-    """Returns whether `block` needs the move, assuming that its `count` is new.
+def first_move(
+    module: Module, block: Declaration, skipped_files: Collection[str] = (), *, asks_callers: bool = True
+) -> FirstMove:
+    """Returns whether `block` needs the move, assuming that its `count` is new. `skipped_files` get no edits.
 
-    A `moved` block in a caller keeps the engines from moving a resource too.
+    A `moved` block in a caller counts like one of the module's own.
     A finding mustn't depend on such a block, because no edit of a caller renews that finding.
     So a rule turns `asks_callers` off.
     """
@@ -44,8 +46,10 @@ def first_move(module: Module, block: Declaration, *, asks_callers: bool = True)
             return FirstMove.UNNEEDED
     sources = list(moved_steps(module, block, "from"))
     targets = list(moved_steps(module, block, "to"))
-    is_moved_by_engine = block.block.type == "resource" and not sources and not targets
-    if is_moved_by_engine and not (asks_callers and module.sources.is_moved_by_caller(block.address)):
+    if asks_callers:
+        sources += _steps_in_callers(module, block, "from")
+        targets += _steps_in_callers(module, block, "to")
+    if block.block.type == "resource" and not sources and not targets:
         return FirstMove.UNNEEDED
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
     # For example, the new move makes a cycle with a move from `module.x.r` to `module.x[0].r`.
@@ -53,7 +57,7 @@ def first_move(module: Module, block: Declaration, *, asks_callers: bool = True)
     names_instance = any(steps and not isinstance(steps[0], AttributeStep) for steps in (*sources, *targets))
     if is_moved_away or names_instance:
         return FirstMove.IN_DOUBT
-    is_editable = is_linted(block.path) and not block.is_broken
+    is_editable = is_linted(block.path) and not block.is_broken and block.path not in skipped_files
     if not is_editable or lacks_moved_blocks(module) or has_overridden_count(module, block):
         return FirstMove.IN_DOUBT
     return FirstMove.NEEDED
@@ -65,6 +69,16 @@ def moved_steps(module: Module, block: Declaration, argument: str) -> Iterator[S
         address, steps = split_address(move.expression(argument))
         if address == block.address:
             yield steps
+
+
+def _steps_in_callers(module: Module, block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
+    """Like `moved_steps`, but for an address such as `module.net.aws_vpc.main` in a caller. Any call's name counts."""
+    names = block.address.split(".")
+    for move in module.sources.moves_in_callers():
+        _, steps = split_address(move.expression(argument))
+        for at in range(len(steps)):
+            if [step_name(step) for step in steps[at : at + len(names)]] == names:
+                yield steps[at + len(names) :]
 
 
 def move_edit(module: Module, block: Declaration) -> TextEdit:
