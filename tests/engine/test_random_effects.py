@@ -212,6 +212,8 @@ def _edits(expression):
                 continue
             if any(label in action.title for label in OTHER_MEANINGS):
                 continue
+            if "same `count`" in action.title:
+                continue  # That fix edits the whole block, so test_optional_readers.py judges it.
             new = apply_edits(text, action.edits["main.tf"])[start:].removesuffix(" }\n")
             yield Edit(expression, new, action.title, kind, is_automatic=kind == FIX_ALL or action.is_preferred)
 
