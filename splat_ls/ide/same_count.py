@@ -24,7 +24,6 @@ from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.required_version import lacks_module_count
 from splat_ls.terraform.semantic.context import AttributeContext
-from splat_ls.terraform.semantic.overridden_counts import has_overridden_count
 from splat_ls.terraform.semantic.references import block_reference, number_of
 
 _REST_OF_LINE: Final = re.compile(r"[ \t]*(?:#.*|//.*|\r)?\n")
@@ -107,15 +106,17 @@ def same_count(tree: Tree, module: Module, finding: Finding) -> SameCount | None
     # Skip a reference that already has a value for "off", as in `var.on ? x.id : null`.
     if reference.context.enclosing_try or is_on(reference.context, source):
         return None
-    if not _has_count_to_copy(module, source) or _feeds(module, reader, source):
+    if not _has_count_to_copy(module.with_unknown_overrides, source.address) or _feeds(module, reader, source):
         return None
     return SameCount(module, reader, source, is_count_new=reference.lacks_index)
 
 
-def _has_count_to_copy(module: Module, block: Declaration) -> bool:
-    """Returns whether a block has a `count` of 0 or 1 that's neither in JSON nor decided by an override file."""
-    is_optional = block.repetition is Repetition.COUNT and is_switch(module, block)
-    return is_optional and is_linted(block.path) and not has_overridden_count(module, block)
+def _has_count_to_copy(module: Module, address: str) -> bool:
+    """Returns whether a block has a `count` of 0 or 1 that isn't in JSON."""
+    block = module.declaration(address)
+    if block is None or block.repetition is not Repetition.COUNT:
+        return False
+    return is_switch(module, block) and is_linted(block.path)
 
 
 def _takes_count(module: Module, block: Declaration) -> bool:

@@ -16,7 +16,6 @@ from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.index.file_names import is_linted
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.required_version import lacks_moved_blocks
-from splat_ls.terraform.semantic.overridden_counts import has_overridden_count
 from splat_ls.terraform.semantic.references import exact_address, number_of, split_address
 
 
@@ -58,7 +57,10 @@ def first_move(
     if is_moved_away or names_instance:
         return FirstMove.IN_DOUBT
     is_editable = is_linted(block.path) and not block.is_broken and block.path not in skipped_files
-    if not is_editable or lacks_moved_blocks(module) or has_overridden_count(module, block):
+    if not is_editable or lacks_moved_blocks(module):
+        return FirstMove.IN_DOUBT
+    # Write no move for a `count` that an override adds, because that move would destroy the block in other clones.
+    if module.with_unknown_overrides.declaration(block.address) is None:
         return FirstMove.IN_DOUBT
     return FirstMove.NEEDED
 

@@ -38,7 +38,6 @@ from splat_ls.hcl.value.type import Kind
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.lint.heuristics.typos import attribute_names
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.overridden_counts import has_overridden_count, may_lose_count
 from splat_ls.terraform.semantic.references import address_length, leading_address
 from splat_ls.terraform.semantic.splats import Splat
 
@@ -54,12 +53,10 @@ def must_keep_star(splat: Splat) -> bool:
     """Returns whether writing `x.*.a[0]` as `x[0].a` could change the order of an apply, or make the code invalid.
 
     If so, a fix writes `(x[*].a)[0]`.
-    A computed index doesn't change the order, because `x[count.index].a` still waits for every instance.
+    A computed index never needs those parentheses, because `x[count.index].a` still waits for every instance.
     A resource with a single instance needs them if `a` isn't a known attribute, because `x[0].a` might be invalid.
     """
     site = splat.site
-    if may_lose_count(splat):
-        return True  # Without the override that adds its `count`, the block takes no index.
     address_end = address_length(splat.context, site.traversal)
     if not address_end or site.outer or not _is_literal_index(site.rest[0]):
         return False  # No reference to a block gets longer.
@@ -90,13 +87,11 @@ def _is_of_module(reference: Traversal) -> bool:
 
 
 def _possible_narrowing(context: NodeContext, reference: Traversal) -> Narrowing | None:
-    """Returns how a reference to this block can wait for less. None if a resource surely has no second instance."""
+    """Returns how a reference to this block can wait for less. None for a resource with one instance at most."""
     if _is_of_module(reference):
         return Narrowing.OUTPUT
     block = context.module.declaration(leading_address(reference))
-    if block and is_switch(context.module, block) and not has_overridden_count(context.module, block):
-        return None
-    return Narrowing.INSTANCE
+    return None if block and is_switch(context.module, block) else Narrowing.INSTANCE
 
 
 def _narrowing(context: NodeContext, reference: Traversal) -> Narrowing | None:

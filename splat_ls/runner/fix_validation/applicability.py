@@ -2,36 +2,18 @@
 
 from __future__ import annotations
 
-from collections import Counter
-
 from splat_ls.base.record import replace
-from splat_ls.hcl.syntax.nodes import (
-    Call,
-    Conditional,
-    For,
-    FullSplatStep,
-    IndexStep,
-    LegacyIndexStep,
-    LegacySplatStep,
-    Traversal,
-    walk,
-)
-from splat_ls.lint.fixes.fix import Applicability, Caveat, Effect, Fix, KeyWarning
+from splat_ls.hcl.syntax.nodes import Traversal
+from splat_ls.lint.fixes.fix import Applicability, Effect, Fix, KeyWarning
 from splat_ls.lint.heuristics.key_order import lists_by_key
 from splat_ls.lint.heuristics.moves import moves_of
-from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.runner.fix_validation.ambiguity import guesses_shape, has_other_reading
 from splat_ls.runner.fix_validation.side_effects import has_side_effects, may_hide_missing_instance
 from splat_ls.runner.fix_validation.trial import Trial
 from splat_ls.runner.fix_validation.working_plans import breaks_default_plan, may_change_keys, may_change_outcome
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.overridden_counts import (
-    has_overridden_repetition,
-    overridden_block,
-    overridden_sources,
-)
-from splat_ls.terraform.semantic.references import block_reference, is_literal_index, whole_block
+from splat_ls.terraform.semantic.references import whole_block
 
 
 def downgrade_applicability(fix: Fix, trial: Trial) -> Fix:
@@ -72,69 +54,6 @@ def warn_about_order(fix: Fix, trial: Trial) -> Fix:
     if fix.applicability.is_opt_in:
         fix = replace(fix, applicability=Applicability.MANUAL)
     return fix.with_warnings([KeyWarning.SORTED])
-
-
-def warn_about_override(fix: Fix, trial: Trial) -> Fix:
-    """Leaves a fix to the author, with a warning, if the fix may be wrong in a clone that lacks an override file."""
-    if not _rests_on_override(trial.before, trial.after):
-        return fix
-    if fix.applicability.is_opt_in:
-        fix = replace(fix, applicability=Applicability.MANUAL)
-    return fix.with_warnings([Caveat.OVERRIDE])
-
-
-def _rests_on_override(before: NodeContext, after: NodeContext) -> bool:
-    if overridden_block(after) is None:
-        return False
-    # A new pick rests on the override, because the `count` or `for_each` shows which instance is meant.
-    # For example, `x.id` becomes `x[0].id` if `x` has `count = 1`.
-    if _picks(after) - _picks(before):
-        return True
-    old = _operations(before)
-    new = _operations(after)
-    for block in overridden_sources(after):
-        # Any other way to read a block rests on its kind of repetition.
-        # For example, `values(x)[*].id` needs the `for_each` that an override adds.
-        if has_overridden_repetition(after.module, block) and new != old:
-            return True
-        # A new splat or condition rests on a switch, because both stand for the only instance.
-        # For example, `[x.id]` becomes `x[*].id` if `x` has `count = var.on ? 1 : 0`.
-        if is_switch(after.module, block) and (new - old).keys() & {FullSplatStep, Conditional}:
-            return True
-    return False
-
-
-def _picks(code: NodeContext) -> Counter[object]:
-    """Counts the indexes and calls in `code` that may pick an instance, such as `[0]`, `[each.key]` and `one`."""
-    picks: Counter[object] = Counter()
-    for node in walk(code.node):
-        if isinstance(node, Call) and node.name in ("one", "element"):
-            picks[node.name] += 1
-        if not isinstance(node, Traversal):
-            continue
-        reference = block_reference(code.attribute.context_of(node))
-        for step in node.steps:
-            # Skip a literal index after a block's key, because that index picks a part of an instance: `x[*].ips[0]`.
-            if reference and step is not reference.key and is_literal_index(step):
-                continue
-            if isinstance(step, IndexStep):
-                picks[code.one_line_of(step.key)] += 1
-            elif isinstance(step, LegacyIndexStep):
-                picks[str(step.number)] += 1
-    return picks
-
-
-def _operations(code: NodeContext) -> Counter[object]:
-    """Counts the calls in `code` by name, and its splats, loops and conditionals by type."""
-    operations: Counter[object] = Counter()
-    for node in walk(code.node):
-        if isinstance(node, Call):
-            operations[node.name] += 1
-        elif isinstance(node, FullSplatStep | LegacySplatStep):
-            operations[FullSplatStep] += 1
-        elif isinstance(node, For | Conditional):
-            operations[type(node)] += 1
-    return operations
 
 
 def _count_reordered_lists(code: NodeContext) -> int:

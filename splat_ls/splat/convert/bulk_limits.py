@@ -18,7 +18,6 @@ from splat_ls.hcl.value.failure import Stops
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
 from splat_ls.lint.failures.failure_site import failure_sites
-from splat_ls.lint.fixes.fix import Caveat
 from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.splat.convert.old_idiom import (
     IN_TRY,
@@ -33,7 +32,6 @@ from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.providers import schema_of
 from splat_ls.terraform.module.required_version import sign_of_old_module
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.overridden_counts import overridden_block
 from splat_ls.terraform.semantic.readers import readers, repetition_readers
 from splat_ls.terraform.semantic.references import whole_block
 from splat_ls.terraform.semantic.splats import Splat
@@ -96,8 +94,6 @@ def _limits_of_place(idiom: OldIdiom) -> Iterator[Limit]:
     # Skip an overridden block, because the new code may rely on a `count` that the override replaces.
     if (owner := context.attribute.owner) and owner.is_overridden:
         yield Limit(f"an override file changes `{owner.address}`")
-    if block := overridden_block(context):
-        yield Limit(f"an override file decides how many instances `{block.address}` has", Caveat.OVERRIDE.value)
     # Skip unreachable code, because it has no failures to look at, and the engines check more of the new code.
     # For example, `false ? join("", x[*].gone) : ""` is valid, but `false ? x[0].gone : ""` isn't.
     if context.guard.reach is Tristate.NO:

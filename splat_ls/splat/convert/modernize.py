@@ -26,7 +26,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import failure_sites
-from splat_ls.lint.fixes.fix import Effect, Fix
+from splat_ls.lint.fixes.fix import Caveat, Effect, Fix
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
 from splat_ls.lint.messages.phrases import as_clause
 from splat_ls.splat.convert.bulk_limits import bulk_limits, is_resource_argument, is_surely_scalar
@@ -36,7 +36,6 @@ from splat_ls.terraform.module.required_version import lacks_one_function, lacks
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.module.variables import is_nullable
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.overridden_counts import overridden_block
 from splat_ls.terraform.semantic.readers import final_uses, readers_in_child
 from splat_ls.terraform.semantic.references import number_of, whole_block
 from splat_ls.terraform.semantic.undeclared import undeclared_references
@@ -64,6 +63,18 @@ class Verdict(Record):
 
 def modern_idiom(context: NodeContext) -> Verdict | None:
     """Returns the verdict on the old idiom at a node. None for other nodes."""
+    verdict = _verdict(context)
+    if verdict is None or verdict.form is None or context.with_unknown_overrides is context:
+        return verdict
+    elsewhere = _verdict(context.with_unknown_overrides)
+    if elsewhere and elsewhere.form == verdict.form and (elsewhere.fix or not verdict.fix):
+        return verdict
+    remark = "; ".join(filter(None, (Caveat.OVERRIDE.value, verdict.form.remark)))
+    reason = verdict.reason or "a rewrite would rely on an override file, which other clones may lack"
+    return Verdict(verdict.idiom, replace(verdict.form, remark=remark, needs_warning=True), reason=reason)
+
+
+def _verdict(context: NodeContext) -> Verdict | None:
     idiom = old_idiom(context)
     if idiom is None or context.attribute.takes_addresses:
         return None
@@ -136,11 +147,11 @@ def _needs_try(idiom: OldIdiom) -> bool:
 
 def _empty_string_as_one(idiom: OldIdiom) -> Iterator[Conversion]:
     """Yields `one(x[*].a)` for an idiom that gives `""` while `x` is off."""
-    context = idiom.context
+    context = idiom.context.with_unknown_overrides
     splat, *later = idiom.splats
     if later or idiom.fallback_code != '""' or not names_switch(context, splat.site.source):
         return
-    if not lacks_one_function(context.module) and _accepts_null(context) and not overridden_block(context):
+    if not lacks_one_function(context.module) and _accepts_null(context):
         yield Conversion(
             f"one({splat.source_code}[*]{splat.each_code})",
             remark='gives null instead of ""',
@@ -195,7 +206,7 @@ def length_check_as_one(context: NodeContext) -> Iterator[Conversion]:
             address = context.placed.text_of(counted).removesuffix("[*]")
         case _:
             return
-    if lacks_one_function(context.module) or _mistake_in(context) or overridden_block(context):
+    if lacks_one_function(context.module) or _mistake_in(context):
         return
     block = context.module.declaration(address)
     reference = unwrap(conditional.yes)

@@ -45,6 +45,8 @@ class ModuleDatabase(Generic[M_co]):
         self._caches_by_content = caches_by_content
         self._older = older  # Released once `_caches` has inherited its results.
         self._caches: Caches | None = None  # None until the first query, because comparing versions reads the files.
+        self.with_unknown_overrides: ModuleDatabase[M_co] | None = None
+        """The database of `Module.with_unknown_overrides`, which sets this attribute on first use."""
 
     @property
     def has_caches(self) -> bool:

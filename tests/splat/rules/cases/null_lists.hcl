@@ -253,7 +253,7 @@ resource "terraform_data" "this" {
   for_each = { for name, app in var.apps : name => app if app.hosts != null }
   input    = each.value.hosts[*]
 #>           ^^^^^^^^^^^^^^^^^^^ warning nullable-list-splat: Fails when `each.value.hosts` is null
-#> manual: Use `coalesce(each.value.hosts, [])[*]`
+#> manual: Use `coalesce(each.value.hosts, [])[*]` (relies on an override file)
 }
 #- override.tf
 resource "terraform_data" "this" { for_each = var.apps }

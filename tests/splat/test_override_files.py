@@ -1,12 +1,10 @@
-"""No automatic edit rests on an overridden `count`, because other clones may lack the override file."""
+"""No automatic edit rests on an override file, because other clones may lack that file."""
 
 import pytest
 
-from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.fixes.fix import Applicability, Caveat
-from splat_ls.terraform.module.module import Module
 from tests.support.findings import findings_of
-from tests.support.rewrites import menu
+from tests.support.rewrites import after, menu
 
 DECLARATIONS = """
 variable "on" { default = true }
@@ -78,7 +76,11 @@ def only_finding(files):
 def test_the_safe_fix_still_waits_for_every_instance(splat_ls, argument, override):
     files = module(READER % "aws_instance.x.*.id[0]", argument, override)
     assert fixed(splat_ls, "fix", files) == READER % "(aws_instance.x[*].id)[0]"
-    assert [fix.title for fix in only_finding(files).menu] == [
+
+
+def test_the_menu_warns_of_an_index_that_waits_for_less_without_the_override():
+    finding = only_finding(module(READER % "aws_instance.x.*.id[0]", "count = var.n", SETS_COUNT))
+    assert [fix.title for fix in finding.menu] == [
         "Use `(aws_instance.x[*].id)[0]`",
         "Use `aws_instance.x[0].id` (only waits for that instance)",
     ]
@@ -98,20 +100,55 @@ def test_a_block_only_gets_an_index_if_it_has_its_own_count(splat_ls, argument, 
     assert fixed(splat_ls, "fix", module(text % old, argument, SETS_COUNT)) == text % new
 
 
-def test_an_output_gets_no_index_for_a_count_that_an_override_adds(splat_ls):
-    text = 'module "m" { source = "./m" }\n' + READER
+CALL = 'module "m" { source = "./m" }\n'
+PASSES_BLOCK_ON = 'resource "aws_instance" "x" {}\noutput "node" { value = aws_instance.x }\n'
+CHILD = {"m/main.tf": PASSES_BLOCK_ON, "m/override.tf": SETS_COUNT["dev_override.tf"]}
+GRANDCHILD = {
+    "m/main.tf": CALL + 'output "node" { value = module.m.node }\n',
+    **{f"m/{path}": text for path, text in CHILD.items()},
+}
+LIST_OF_HOSTS = "list(object({ id = string }))"
+
+
+@pytest.mark.parametrize(
+    ("declarations", "source", "files"),
+    [
+        pytest.param(CALL, "module.m.node", CHILD, id="child"),
+        pytest.param(CALL, "module.m.node", GRANDCHILD, id="grandchild"),
+        pytest.param(CALL + "locals { node = module.m.node }\n", "local.node", CHILD, id="local"),
+        pytest.param(
+            CALL,
+            "module.m.node",
+            {"m/main.tf": PASSES_BLOCK_ON, "m/override.tf": 'output "node" { value = [aws_instance.x] }\n'},
+            id="output",
+        ),
+        pytest.param(
+            'variable "hosts" { type = set(object({ id = string })) }\n',
+            "var.hosts",
+            {"override.tf": f'variable "hosts" {{ type = {LIST_OF_HOSTS} }}\n'},
+            id="type",
+        ),
+    ],
+)
+def test_a_value_gets_no_index_if_only_an_override_makes_it_a_list(splat_ls, declarations, source, files):
+    text = declarations + READER
+    assert fixed(splat_ls, "fix", {"main.tf": text % f"{source}.*.id[0]", **files}) == text % f"({source}[*].id)[0]"
+
+
+def test_an_override_of_something_else_in_a_child_changes_no_fix(splat_ls):
     files = {
-        "main.tf": text % "module.m.node.*.id[0]",
-        "m/main.tf": 'resource "aws_instance" "x" {}\noutput "node" { value = aws_instance.x }\n',
+        "main.tf": CALL + READER % "module.m.hosts.*.id[0]",
+        "m/main.tf": f'variable "hosts" {{ type = {LIST_OF_HOSTS} }}\noutput "hosts" {{ value = var.hosts }}\n',
+        "m/node.tf": PASSES_BLOCK_ON,
         "m/override.tf": SETS_COUNT["dev_override.tf"],
     }
-    assert fixed(splat_ls, "fix", files) == text % "(module.m.node[*].id)[0]"
+    assert fixed(splat_ls, "fix", files) == CALL + READER % "module.m.hosts[0].id"
 
 
-@with_each_override
-def test_an_index_may_still_be_meant_for_each_instance(splat_ls, argument, override):
+@pytest.mark.parametrize("argument", ["count = var.n", "count = local.size"])
+def test_an_index_may_still_be_meant_for_each_instance(splat_ls, argument):
     text = 'output "a" { value = aws_instance.x.*.ipv6_addresses[0] }\n'
-    assert fixed(splat_ls, "fix --unsafe", module(text, argument, override)) == text
+    assert fixed(splat_ls, "fix --unsafe", module(text, argument, SETS_COUNT)) == text
 
 
 @with_each_override
@@ -130,8 +167,6 @@ def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code
         (COUNTED_READER % ("2", "aws_instance.x.id"), "count = local.size", "locals { size = 2 }"),
         (COUNTED_READER % ("local.size", "aws_instance.x.id"), "count = 2", "locals { size = 2 }"),
         (COUNTED_READER % ("local.size", "var.hosts[*].name"), "", "locals { size = length(var.hosts) }"),
-        # Only the override switches the reader off along with its source.
-        (COUNTED_READER % ("local.size", "aws_vpc.switch.id"), "", "locals { size = var.on ? 2 : 0 }"),
         # Only the override gives the source a single key.
         (
             READER % "aws_instance.x.id",
@@ -186,14 +221,6 @@ def test_a_repair_for_an_added_repetition_or_a_switch_has_a_warning(code, argume
     assert "relies on an override file" in fix.title
 
 
-def test_a_cached_answer_follows_the_first_override_file():
-    trees = {"main.tf": Tree.of('resource "aws_instance" "x" { count = 2 }\n')}
-    plain = Module.of(trees)
-    assert plain.cached("answer", lambda: plain.has_overrides) is False
-    edited = plain.edited(lambda: {**trees, "override.tf": Tree.of("")})
-    assert edited.cached("answer", lambda: edited.has_overrides) is True
-
-
 def test_the_search_for_an_override_follows_a_long_chain_of_locals():
     chain = "".join(f"locals {{ n{number + 1} = local.n{number} + 0 }}\n" for number in range(1000))
     text = "locals { n0 = local.size }\n" + chain + READER % "aws_instance.x.id"
@@ -236,14 +263,24 @@ def test_an_idiom_stays(splat_ls, argument, override, code):
     assert fixed(splat_ls, IDIOM_COMMAND, module(text, argument, override)) == text
 
 
-@pytest.mark.parametrize(
-    ("ours", "theirs", "block"), [("2", "local.size", "aws_instance.x"), ("local.size", "2", "aws_eip.reader")]
-)
-def test_an_index_may_wrap_around_without_the_override(splat_ls, ours, theirs, block):
+@pytest.mark.parametrize(("ours", "theirs"), [("2", "local.size"), ("local.size", "2")])
+def test_an_index_may_wrap_around_without_the_override(splat_ls, ours, theirs):
     text = COUNTED_READER % (ours, "element(aws_instance.x[*].id, count.index)")
     splat_ls.write(module(text, f"count = {theirs}", {"override.tf": "locals { size = 2 }\n"}))
-    assert f"An override file decides how many instances `{block}` has" in splat_ls(IDIOM_COMMAND).out
+    assert "A rewrite would rely on an override file" in splat_ls(IDIOM_COMMAND).out
     assert splat_ls.read("main.tf") == text
+
+
+def test_two_overridden_locals_may_differ_without_the_override(splat_ls):
+    text = COUNTED_READER % ("local.unused", "element(aws_instance.x[*].id, count.index)")
+    files = module(text, "count = local.size", {"override.tf": "locals { size = 2 }\nlocals { unused = 2 }\n"})
+    assert fixed(splat_ls, IDIOM_COMMAND, files) == text
+
+
+def test_an_idiom_stays_if_an_override_replaces_the_count_that_reads_it(splat_ls):
+    text = 'locals { id = join("", aws_vpc.switch[*].id) }\n'
+    files = module(text, "count = local.id != null ? 1 : 0", SETS_COUNT)
+    assert fixed(splat_ls, IDIOM_COMMAND, files) == text
 
 
 def test_an_override_of_something_else_keeps_no_idiom(splat_ls):
@@ -259,3 +296,10 @@ def test_the_menu_has_no_conversion_that_silently_relies_on_an_override(code, co
     titles = [action.title for action in menu(READER % code, module("", "count = var.n", SETS_COUNT))]
     assert len(titles) == count
     assert all("relies on an override file" in title for title in titles)
+
+
+def test_a_conversion_writes_no_index_that_only_suits_the_override():
+    text = READER % "aws_instance.x$0.*.id[0]"
+    conversions = {after(text, action) for action in menu(text, module("", "count = var.n", SETS_COUNT))}
+    assert READER % "(aws_instance.x[*].id)[0]" in conversions
+    assert READER % "aws_instance.x[0].id" not in conversions
