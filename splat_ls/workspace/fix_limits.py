@@ -1,6 +1,6 @@
 """Says which fixes a file may get, and why.
 
-`FixLimits.of` gives the verdict, and `FixLimits.demoted` applies that verdict to a file's findings.
+`FixLimits.of` gives the verdict, and `demoted` applies that verdict to a file's findings.
 Output formats, summaries and editor actions only show the result, so they can't disagree.
 """
 
@@ -10,22 +10,23 @@ import os
 from collections.abc import Callable, Iterable, Sequence
 from enum import Enum, auto
 from functools import cached_property
+from typing import TypeAlias
 
 from splat_ls.base.record import replace
 from splat_ls.hcl.syntax.tree import Tree
-from splat_ls.lint.fixes.fix import Applicability
+from splat_ls.lint.fixes.fix import Applicability, manual
 from splat_ls.lint.settings import Settings
 from splat_ls.rules import RULES
 from splat_ls.runner.file_checker import check_file
 from splat_ls.runner.finding import Finding
 from splat_ls.terraform.module.module import Module
-from splat_ls.terraform.module.required_version import OldSign, sign_of_old_module
+from splat_ls.terraform.module.required_version import OldSign
 from splat_ls.workspace.git import repository_root
 from splat_ls.workspace.walk import Listing, walk
 
 
 class FileLimit(Enum):
-    """Why a file may not get all of its automatic fixes. An `OldSign` is the third reason."""
+    """Why a file may not get all of its automatic fixes."""
 
     MAY_BE_IGNORED = auto()
     """The file matches `.gitignore`, while neither Git nor its index shows if the file is committed.
@@ -43,6 +44,10 @@ class FileLimit(Enum):
     """
 
 
+Limit: TypeAlias = FileLimit | OldSign
+"""An `OldSign` limits each file of a module for Terraform 0.11, where `x.*.id` works, but a fix's `x[*].id` doesn't."""
+
+
 class FixLimits:
     """The limits of some files that are checked together.
 
@@ -58,48 +63,16 @@ class FixLimits:
         self._is_asked_for = is_asked_for
         self._find_linked = find_linked
 
-    def of(
-        self, path: str, module: Module | None = None, findings: Iterable[Finding] | None = None
-    ) -> FileLimit | OldSign | None:
+    def of(self, path: str, old_sign: OldSign | None) -> Limit | None:
         """Returns the strictest limit of a file, or None if the file may get all fixes.
 
-        Pass the file's `findings` to skip the search for links if no finding has an automatic fix.
-        Pass the file's `module` to learn of Terraform 0.11 too.
-        `demoted` needs no module, because the findings of an old module never have automatic fixes (see `_offered` in
-        `runner/attribute_checker.py`).
+        `old_sign` is the `sign_of_old_module` of the file's module, which another process may have read.
         """
         if self.may_be_ignored(path):
             return FileLimit.MAY_BE_IGNORED
-        if module and (sign := sign_of_old_module(module)):
-            return sign
-        # Count the other uses too, because linked files only share a finding if its other uses have the same fixes.
-        if findings is not None and not any(use.best_fix for own in findings for use in (own, *own.other_uses)):
-            return None
+        if old_sign:
+            return old_sign
         return FileLimit.LINKED if path in self.linked else None
-
-    def demoted(self, path: str, findings: Sequence[Finding], tree: Tree, settings: Settings) -> Sequence[Finding]:
-        """Returns the findings of a file. A fix that the file may not get becomes `MANUAL`.
-
-        In a linked file, a finding gets its portable fixes instead, which come from a check in an empty module.
-        A finding that the real module leaves to the author keeps its own fixes, because no fix may become automatic.
-        """
-        limit = self.of(path)
-        if limit is None:
-            return findings
-        portable = {}
-        if limit is FileLimit.LINKED:
-            # Ignore the attributes that can't be checked. The check in the file's real module reports them.
-            in_empty_module = check_file(tree, Module.of({}), settings, RULES, on_unchecked=lambda _: None)
-            portable = {(finding.code, finding.location_key): finding.fixes for finding in in_empty_module}
-
-        def demote(use: Finding) -> Finding:
-            fixes = portable.get((use.code, use.location_key))
-            if not fixes or not use.best_fix:
-                fixes = tuple(replace(fix, applicability=Applicability.MANUAL) for fix in use.fixes)
-            # Include the `other_uses`, because an editor offers their fixes too.
-            return replace(use, fixes=fixes, other_uses=tuple(map(demote, use.other_uses)))
-
-        return list(map(demote, findings))
 
     def may_be_ignored(self, path: str) -> bool:
         """Returns whether a file has `FileLimit.MAY_BE_IGNORED`."""
@@ -109,6 +82,31 @@ class FixLimits:
     @cached_property
     def linked(self) -> set[str]:
         return self._find_linked()
+
+
+def demoted(findings: Sequence[Finding], limit: Limit | None, tree: Tree, settings: Settings) -> Sequence[Finding]:
+    """Returns the findings of a file. A fix that `limit` rules out becomes `MANUAL`.
+
+    In a linked file, a finding gets its portable fixes instead, which come from a check in an empty module.
+    A finding that the real module leaves to the author keeps its own fixes, because no fix may become automatic.
+    """
+    if limit is None:
+        return findings
+    portable = {}
+    if limit is FileLimit.LINKED:
+        # Ignore the attributes that can't be checked. The check in the file's real module reports them.
+        in_empty_module = check_file(tree, Module.of({}), settings, RULES, on_unchecked=lambda _: None)
+        portable = {(finding.code, finding.location_key): finding.fixes for finding in in_empty_module}
+
+    def demote(use: Finding) -> Finding:
+        fixes = portable.get((use.code, use.location_key))
+        if not fixes or not use.best_fix:
+            fixes = tuple(replace(fix, applicability=Applicability.MANUAL) for fix in use.fixes)
+        # Include the `other_uses`, because an editor offers their fixes too.
+        other_uses = tuple(map(demote, use.other_uses))
+        return replace(use, fixes=fixes, fix_elsewhere=manual(use.fix_elsewhere), other_uses=other_uses)
+
+    return list(map(demote, findings))
 
 
 def list_repositories(files: Iterable[str]) -> list[Listing]:

@@ -69,3 +69,17 @@ def test_modern_code_counts_once_the_quoted_type_is_gone(editor):
     assert "quoted type" in fix_all(file)
     other.replace('type = "list"', "")
     assert "[*]" in fix_all(file)
+
+
+@pytest.mark.parametrize("cursor", ["module.net.id", "count"])
+def test_no_action_updates_all_references_or_writes_a_moved_block(editor, cursor):
+    text = 'module "net" {\n  source = "./net"\n  count  = 1\n}\nlocals { id = module.net.id }\n'
+    file = editor.open("main.tf", text)
+    other = editor.open("other.tf", 'variable "zones" { type = list }\n')
+
+    def offers_update():
+        return any(action["title"].startswith("Update") for action in file.actions(text.index(cursor)))
+
+    assert offers_update()
+    other.replace("list", '"list"')
+    assert not offers_update()
