@@ -9,6 +9,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from itertools import islice
+from typing import Final
 
 from splat_ls.base.record import replace
 from splat_ls.base.span import Span, TextEdit
@@ -39,6 +41,12 @@ from splat_ls.terraform.module.values import instance_value, instances_of
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, is_opaque, picks_part
 from splat_ls.terraform.semantic.references import BlockReference, block_reference, trigger_reference
+
+_MAX_OPTIONAL_ITEMS: Final = 20
+"""An item only gets a `concat` if its list has at most this many items that read a block with `count`.
+
+Each such fix rewrites the whole list, so the time grows quadratically. For example, 80 items would take 4 s.
+"""
 
 
 def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
@@ -171,6 +179,10 @@ def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
         return None
     if whole.consuming_function == "flatten":
         return _repair(reference, item, _as_splat(reference))
+    references = filter(None, (block_reference(whole.inside(other).unwrapped) for other in items.items))
+    counted = (other for other in references if other.block.repetition is Repetition.COUNT)
+    if any(islice(counted, _MAX_OPTIONAL_ITEMS, None)):
+        return None
 
     # Cut the text of the list, instead of joining its items, so that its line breaks and comments stay.
     before = item.source_text[items.start + 1 : item.node.start]

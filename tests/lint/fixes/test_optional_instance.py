@@ -217,3 +217,11 @@ def test_a_failing_index_keeps_its_reason_if_null_is_the_only_way_out():
     ((_, finding),) = findings_of(files)
     assert finding.full_message.endswith("`terraform_data.x` has no instances")
     assert len(finding.menu) == 1
+
+
+@pytest.mark.parametrize(
+    ("other", "number", "is_offered"), [("X.id", 19, True), ("X.id", 20, False), ('"vpn"', 100, True)]
+)
+def test_an_item_gets_no_concat_among_very_many_optional_items(other, number, is_offered):
+    items = ", ".join(["X.id", *[other] * number])
+    assert any("concat" in title for title in titles(OUTPUT % f"[{items}]")) is is_offered
