@@ -63,7 +63,7 @@ class SameCount(Record):
         # Move a new `source` too, because this fix may repair the last reference that shows its `count` to be new.
         blocks = [self.reader, self.source] if self.is_count_new else [self.reader]
         for block in blocks:
-            move = first_move(self.module, block, skipped_files)
+            move = first_move(self.module, block, skipped_files, self.module.sources.moves_in_callers)
             if move is FirstMove.NEEDED:
                 edits[block.path] = tuple(sorted([*edits.get(block.path, ()), move_edit(self.module, block)]))
             elif move is FirstMove.IN_DOUBT:

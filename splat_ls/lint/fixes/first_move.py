@@ -7,10 +7,11 @@ Unless another move contradicts it, the move does no harm if the block already h
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from enum import Enum
 
 from splat_ls.base.span import Span, TextEdit
+from splat_ls.hcl.syntax.items import Block
 from splat_ls.hcl.syntax.nodes import AttributeStep, Step, step_name
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.index.file_names import is_linted
@@ -28,13 +29,15 @@ class FirstMove(Enum):
 
 
 def first_move(
-    module: Module, block: Declaration, skipped_files: Collection[str] = (), *, asks_callers: bool = True
+    module: Module,
+    block: Declaration,
+    skipped_files: Collection[str] = (),
+    in_callers: Callable[[], Iterable[Block]] = tuple,
 ) -> FirstMove:
     """Returns whether `block` needs the move, assuming that its `count` is new. `skipped_files` get no edits.
 
-    A `moved` block in a caller counts like one of the module's own.
-    A finding mustn't depend on such a block, because no edit of a caller renews that finding.
-    So a rule turns `asks_callers` off.
+    `in_callers` gives the `moved` blocks of the calling modules, which count like the module's own.
+    A rule must leave `in_callers` out, because no edit of a caller renews that rule's findings.
     """
     if block.block.type not in ("resource", "module"):
         return FirstMove.UNNEEDED
@@ -43,11 +46,9 @@ def first_move(
         is_to_first = target == block.address and [number_of(step) for step in steps] == [0]
         if is_to_first and exact_address(move.expression("from")) == block.address:
             return FirstMove.UNNEEDED
-    sources = list(moved_steps(module, block, "from"))
-    targets = list(moved_steps(module, block, "to"))
-    if asks_callers:
-        sources += _steps_in_callers(module, block, "from")
-        targets += _steps_in_callers(module, block, "to")
+    outer_moves = list(in_callers())
+    sources = [*moved_steps(module, block, "from"), *_steps_in_callers(outer_moves, block, "from")]
+    targets = [*moved_steps(module, block, "to"), *_steps_in_callers(outer_moves, block, "to")]
     if block.block.type == "resource" and not sources and not targets:
         return FirstMove.UNNEEDED
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
@@ -73,10 +74,10 @@ def moved_steps(module: Module, block: Declaration, argument: str) -> Iterator[S
             yield steps
 
 
-def _steps_in_callers(module: Module, block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
+def _steps_in_callers(moves: Iterable[Block], block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
     """Like `moved_steps`, but for an address such as `module.net.aws_vpc.main` in a caller. Any call's name counts."""
     names = block.address.split(".")
-    for move in module.sources.moves_in_callers():
+    for move in moves:
         _, steps = split_address(move.expression(argument))
         for at in range(len(steps)):
             if [step_name(step) for step in steps[at : at + len(names)]] == names:

@@ -130,6 +130,7 @@ def _fails_in(plan: Module, reference: BlockReference) -> bool:
 def _may_be_guarded(context: NodeContext) -> bool:
     """Returns whether a `count`, a `for_each` or a condition may keep a node from being evaluated.
 
+    For example, `var.cached ? x[0].id : ""` may be right, although nothing shows that `var.cached` turns `x` on.
     A test counts too, because a test chooses its own variables.
     """
     return context.placed.blocks[0].type == "run" or any(guard.condition for guard in context.guard)
