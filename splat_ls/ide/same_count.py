@@ -106,17 +106,19 @@ def same_count(tree: Tree, module: Module, finding: Finding) -> SameCount | None
     # Skip a reference that already has a value for "off", as in `var.on ? x.id : null`.
     if reference.context.enclosing_try or is_on(reference.context, source):
         return None
-    if not _has_count_to_copy(module.with_unknown_overrides, source.address) or _feeds(module, reader, source):
+    if not _has_count_to_copy(module, source) or _feeds(module, reader, source):
         return None
     return SameCount(module, reader, source, is_count_new=reference.lacks_index)
 
 
-def _has_count_to_copy(module: Module, address: str) -> bool:
-    """Returns whether a block has a `count` of 0 or 1 that isn't in JSON."""
-    block = module.declaration(address)
-    if block is None or block.repetition is not Repetition.COUNT:
+def _has_count_to_copy(module: Module, block: Declaration) -> bool:
+    """Returns whether a block has a `count` of 0 or 1, also without the override files. JSON can't be copied."""
+    if block.repetition is not Repetition.COUNT or not is_linted(block.path) or not is_switch(module, block):
         return False
-    return is_switch(module, block) and is_linted(block.path)
+    original = module.without_overrides.declaration(block.address)
+    if original is None or original.arguments.get("count") is not block.arguments["count"]:
+        return False
+    return is_switch(module.without_overrides, original)
 
 
 def _takes_count(module: Module, block: Declaration) -> bool:

@@ -1,35 +1,49 @@
 """Keeps fixes from resting on an override file, which other clones may lack.
 
 Findings follow the overrides, because this clone's plan does.
-Their fixes are compared with those of a second check, in `Module.with_unknown_overrides`.
+Their fixes are compared with those of a second check, in `Module.without_overrides`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import partial
 
 from splat_ls.base.record import replace
 from splat_ls.lint.fixes.fix import Applicability, Caveat, Fix
 from splat_ls.lint.rule import Topic
 from splat_ls.runner.finding import Finding
-from splat_ls.terraform.module.values import inference_of
+from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext
 
 
 def for_any_clone(attribute: AttributeContext, check: Callable[[AttributeContext], list[Finding]]) -> list[Finding]:
     """Returns the findings of `check`. A fix that rests on an override is left to the author, with a warning."""
-    findings = check(attribute)
-    if not any(finding.menu or finding.fix_elsewhere for finding in findings):
-        return findings
-    # Spare an attribute the second check if its value depends on no override, because that check isn't incremental.
     module = attribute.module
-    if not module.reads_override(partial(inference_of, module, attribute.placed)):
+    if attribute.without_overrides is attribute:
+        return check(attribute)
+    # Use a fresh context, because the `cached_property`s of `attribute` would record no dependencies.
+    findings, dependencies = module.track_dependencies(partial(check, AttributeContext(module, attribute.placed)))
+    if not any(finding.menu or finding.fix_elsewhere for finding in findings) or not module.is_overridden(dependencies):
         return findings
-    elsewhere = check(AttributeContext(module.with_unknown_overrides, attribute.placed))
-    by_key = {_key(finding): finding for finding in elsewhere}
-    # A finding that only an override causes has no counterpart, so all of its fixes rest on that override.
-    return [_limited(finding, by_key.get(_key(finding)) or _without_fixes(finding)) for finding in findings]
+
+    in_other_clones = _by_key(check(attribute.without_overrides))
+    limited = [_limited(own, in_other_clones.get(_key(own))) for own in findings]
+    if all(own.safe_fix == new.safe_fix for own, new in zip(findings, limited, strict=True)):
+        return limited
+
+    # Replace a lost safe fix with a portable one, which keeps the value however the source is declared.
+    # For example, `x.*.id[0]` becomes `(x[*].id)[0]` instead of `x[0].id`.
+    in_empty_module = _by_key(check(AttributeContext(Module.of({}), attribute.placed)))
+    for number, own in enumerate(findings):
+        portable = in_empty_module.get(_key(own))
+        if own.safe_fix != limited[number].safe_fix and portable and portable.safe_fix:
+            limited[number] = _with_first(limited[number], portable.safe_fix, in_other_clones.get(_key(own)))
+    return limited
+
+
+def _by_key(findings: Iterable[Finding]) -> dict[Hashable, Finding]:
+    return {_key(finding): finding for finding in findings}
 
 
 def _key(finding: Finding) -> Hashable:
@@ -37,27 +51,32 @@ def _key(finding: Finding) -> Hashable:
     return Topic.LEGACY if Topic.LEGACY in finding.topics else finding.code, finding.location_key
 
 
-def _without_fixes(finding: Finding) -> Finding:
-    return replace(finding, fixes=(), guesses=(), fix_elsewhere=None)
+def _limited(own: Finding, other: Finding | None) -> Finding:
+    """Compares the fixes of a finding with those of `other`, the same finding without the overrides."""
+    if other is None:
+        other = replace(own, fixes=(), guesses=(), fix_elsewhere=None)
+    fixes = [_judged(fix, other.menu) for fix in own.fixes]
+    # Require a repair that's first to be first in both checks, because `--unsafe` and the message take the first fix.
+    if own.fixes and not own.fixes[0].is_safe:
+        fixes[0] = _judged(fixes[0], other.fixes[:1])
+    guesses = tuple(_judged(guess, other.menu) for guess in own.guesses)
+    fix_of_local = own.fix_elsewhere and _judged(own.fix_elsewhere, [other.fix_elsewhere])
+    return replace(own, fixes=tuple(fixes), guesses=guesses, fix_elsewhere=fix_of_local)
 
 
-def _limited(own: Finding, elsewhere: Finding) -> Finding:
-    # Code that works takes the fixes of the second check, because those fixes keep the value in every clone.
-    # For example, `x.*.id[0]` becomes `(x[*].id)[0]` instead of `x[0].id`.
-    if own.safe_fix and elsewhere.fixes:
-        return replace(own, fixes=elsewhere.fixes)
-    # Require the first fix to be first in both checks, because `--unsafe` and the message take the first fix.
-    fixes = [_judged(fix, elsewhere.fixes[:1]) for fix in own.fixes[:1]]
-    fixes += [_judged(fix, elsewhere.menu) for fix in own.fixes[1:]]
-    fix_of_local = own.fix_elsewhere and _judged(own.fix_elsewhere, [elsewhere.fix_elsewhere])
-    return replace(own, fixes=tuple(fixes), fix_elsewhere=fix_of_local)
+def _with_first(finding: Finding, portable: Fix, other: Finding | None) -> Finding:
+    """Puts the `portable` fix first. That fix is manual if `other` has no safe fix, as with ambiguous code."""
+    if other and not other.safe_fix:
+        portable = replace(portable, applicability=Applicability.MANUAL)
+    return replace(finding, fixes=(portable, *(fix for fix in finding.fixes if fix.edits != portable.edits)))
 
 
-def _judged(fix: Fix, elsewhere: Sequence[Fix | None]) -> Fix:
-    """Returns `fix` with a warning, unless `elsewhere` has the same edits with no other doubts."""
-    ranks = list(Applicability)
-    for other in filter(None, elsewhere):
-        is_as_safe = ranks.index(other.applicability) <= ranks.index(fix.applicability)
-        if other.edits == fix.edits and is_as_safe and set(other.warnings) <= set(fix.warnings):
+def _judged(fix: Fix, in_other_clones: Sequence[Fix | None]) -> Fix:
+    """Returns `fix` with a warning, unless `in_other_clones` has the same edits with no further doubts."""
+    if same := next((other for other in in_other_clones if other and other.edits == fix.edits), None):
+        if same.applicability.rank <= fix.applicability.rank and set(same.warnings) <= set(fix.warnings):
             return fix
-    return replace(fix, applicability=Applicability.MANUAL).with_warnings([Caveat.OVERRIDE])
+        fix = fix.with_warnings(same.warnings)
+    if fix.applicability is not Applicability.GUESS:
+        fix = replace(fix, applicability=Applicability.MANUAL)
+    return fix.with_warnings([Caveat.OVERRIDE])

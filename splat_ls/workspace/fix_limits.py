@@ -44,7 +44,7 @@ class FileLimit(Enum):
     """
 
 
-Limit: TypeAlias = FileLimit | OldSign
+FixLimit: TypeAlias = FileLimit | OldSign
 """An `OldSign` limits each file of a module for Terraform 0.11, where `x.*.id` works, but a fix's `x[*].id` doesn't."""
 
 
@@ -63,7 +63,7 @@ class FixLimits:
         self._is_asked_for = is_asked_for
         self._find_linked = find_linked
 
-    def of(self, path: str, old_sign: OldSign | None) -> Limit | None:
+    def of(self, path: str, old_sign: OldSign | None) -> FixLimit | None:
         """Returns the strictest limit of a file, or None if the file may get all fixes.
 
         `old_sign` is the `sign_of_old_module` of the file's module, which another process may have read.
@@ -84,7 +84,7 @@ class FixLimits:
         return self._find_linked()
 
 
-def demoted(findings: Sequence[Finding], limit: Limit | None, tree: Tree, settings: Settings) -> Sequence[Finding]:
+def demoted(findings: Sequence[Finding], limit: FixLimit | None, tree: Tree, settings: Settings) -> Sequence[Finding]:
     """Returns the findings of a file. A fix that `limit` rules out becomes `MANUAL`.
 
     In a linked file, a finding gets its portable fixes instead, which come from a check in an empty module.

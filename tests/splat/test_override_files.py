@@ -2,9 +2,13 @@
 
 import pytest
 
+from splat_ls.ide.update_references import broken_references, likely_repair
 from splat_ls.lint.fixes.fix import Applicability, Caveat
+from tests.support.editor import Editor
 from tests.support.findings import findings_of
-from tests.support.rewrites import after, menu
+from tests.support.folders import write
+from tests.support.modules import module_of
+from tests.support.rewrites import menu
 
 DECLARATIONS = """
 variable "on" { default = true }
@@ -49,7 +53,6 @@ REPAIRS = [
     ("aws_instance.x.id", "aws_instance.x[0].id"),
     ("aws_instance.x[*].id", "aws_instance.x[0].id"),
     ('"id-${aws_instance.x[*].id}"', "aws_instance.x[0].id"),
-    ("toset(aws_instance.x[*].id)[0]", "one(toset(aws_instance.x[*].id))"),
 ]
 """Each entry is `(failing code, its first fix)`, if `x` has one instance."""
 
@@ -82,7 +85,7 @@ def test_the_menu_warns_of_an_index_that_waits_for_less_without_the_override():
     finding = only_finding(module(READER % "aws_instance.x.*.id[0]", "count = var.n", SETS_COUNT))
     assert [fix.title for fix in finding.menu] == [
         "Use `(aws_instance.x[*].id)[0]`",
-        "Use `aws_instance.x[0].id` (only waits for that instance)",
+        "Use `aws_instance.x[0].id` (only waits for that instance; relies on an override file)",
     ]
 
 
@@ -123,6 +126,16 @@ LIST_OF_HOSTS = "list(object({ id = string }))"
             id="output",
         ),
         pytest.param(
+            CALL,
+            "module.m.node",
+            {
+                "override.tf": 'module "m" { source = "./fork" }\n',
+                "m/main.tf": PASSES_BLOCK_ON,
+                "fork/main.tf": PASSES_BLOCK_ON.replace("{}", "{ count = 1 }"),
+            },
+            id="source",
+        ),
+        pytest.param(
             'variable "hosts" { type = set(object({ id = string })) }\n',
             "var.hosts",
             {"override.tf": f'variable "hosts" {{ type = {LIST_OF_HOSTS} }}\n'},
@@ -157,7 +170,7 @@ def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code
     finding = only_finding(module(READER % code, argument, override))
     assert finding.fixes[0].replacement == repair
     assert Caveat.OVERRIDE in finding.fixes[0].warnings
-    assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
+    assert likely_repair(finding) is None
 
 
 @pytest.mark.parametrize(
@@ -289,17 +302,80 @@ def test_an_override_of_something_else_keeps_no_idiom(splat_ls):
 
 
 @pytest.mark.parametrize(
-    ("code", "count"),
-    [('$0join("", aws_instance.x[*].id)', 1), ("length(aws_instance.x) > 0 $0? aws_instance.x[0].id : null", 0)],
+    ("code", "conversion"),
+    [
+        ('$0join("", aws_instance.x[*].id)', "Convert to `aws_instance.x[0].id`"),
+        ("length(aws_instance.x) > 0 $0? aws_instance.x[0].id : null", "Convert to `one(aws_instance.x[*].id)`"),
+        ("aws_instance.x$0.*.id[0]", "Convert to an index"),
+    ],
 )
-def test_the_menu_has_no_conversion_that_silently_relies_on_an_override(code, count):
+def test_a_conversion_says_that_it_relies_on_an_override(code, conversion):
     titles = [action.title for action in menu(READER % code, module("", "count = var.n", SETS_COUNT))]
-    assert len(titles) == count
-    assert all("relies on an override file" in title for title in titles)
+    assert f"{conversion} (relies on an override file)" in titles
 
 
-def test_a_conversion_writes_no_index_that_only_suits_the_override():
-    text = READER % "aws_instance.x$0.*.id[0]"
-    conversions = {after(text, action) for action in menu(text, module("", "count = var.n", SETS_COUNT))}
-    assert READER % "(aws_instance.x[*].id)[0]" in conversions
-    assert READER % "aws_instance.x[0].id" not in conversions
+@pytest.mark.parametrize(
+    ("argument", "override"),
+    [
+        ("count = 0", SETS_COUNT),
+        ("count = local.on ? 1 : 0", {"override.tf": "locals { on = true }\n"}),
+        ("count = var.off ? 1 : 0", {"override.tf": 'variable "off" { default = true }\n'}),
+    ],
+)
+def test_a_block_that_only_an_override_turns_on_gets_no_index(splat_ls, argument, override):
+    text = 'locals { on = false }\nvariable "off" { default = false }\n' + OUTPUT % "aws_instance.x[*].id[0]"
+    assert fixed(splat_ls, "fix --unsafe", module(text, argument, override)) == text
+
+
+def test_a_repair_also_has_to_suit_a_reader_that_an_override_replaces(splat_ls):
+    text = "locals { ids = [aws_instance.x[*].id] }\n" + OUTPUT % "local.ids[0][1]"
+    files = module(text, "count = 2", {"override.tf": OUTPUT % 'join(",", local.ids)'})
+    assert fixed(splat_ls, "fix --unsafe", files) == text
+
+
+def test_the_own_index_has_a_warning_if_an_override_sets_the_count_of_the_reader():
+    override = {"override.tf": 'resource "aws_eip" "reader" { count = 2 }\n'}
+    finding = only_finding(module(COUNTED_READER % ("3", "aws_instance.x.id"), "count = 2", override))
+    assert finding.fixes[0].title == "Use `aws_instance.x[count.index].id` (relies on an override file)"
+
+
+def test_a_key_that_only_an_override_adds_has_a_warning():
+    override = {"override.tf": 'resource "aws_instance" "x" { for_each = toset(["a", "mine"]) }\n'}
+    titles = [fix.title for fix in only_finding(module(READER % "aws_instance.x.id", KEYS, override)).menu]
+    assert 'Use `aws_instance.x["a"].id` (only this instance)' in titles
+    assert 'Use `aws_instance.x["mine"].id` (only this instance; relies on an override file)' in titles
+
+
+def test_a_repair_stays_automatic_if_the_override_has_the_same_mistake():
+    text = 'locals { zones = ["a"] }\nresource "aws_subnet" "a" { for_each = local.zones }\n'
+    files = module(text, "", {"override.tf": 'locals { zones = ["b"] }\n'})
+    assert only_finding(files).menu == only_finding(module(text, "", {})).menu
+
+
+def test_the_override_file_itself_gets_its_fixes(splat_ls):
+    override = 'resource "aws_instance" "x" { count = 1 }\n' + READER
+    splat_ls.write(module(READER % "null", "count = var.n", {"override.tf": override % "aws_instance.x.id"}))
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("override.tf") == override % "aws_instance.x[0].id"
+
+
+def test_no_reference_is_updated_for_a_for_each_that_an_override_adds():
+    text = READER % "aws_instance.x.id" + OUTPUT % "aws_instance.x"
+    references = broken_references(module_of(module(text, "", SETS_KEYS)), "aws_instance.x", tests={})
+    assert (references.total, references.edits) == (2, {})
+
+
+def test_a_fix_follows_an_edit_of_code_that_only_other_clones_use(tmp_path):
+    files = module(READER % "aws_instance.x.*.id[0]", "count = local.spare", SETS_COUNT)
+    write(tmp_path, files)
+    editor = Editor(tmp_path)
+    spare = editor.open("spare.tf", "locals { spare = 1 }\n")
+    main = editor.open("main.tf", files["main.tf"])
+
+    def after_fix_all():
+        (action,) = main.actions(0, only=["source.fixAll.splat-ls"])
+        return main.after(action)
+
+    assert after_fix_all() == READER % "aws_instance.x[0].id"
+    spare.replace("1", "3")
+    assert after_fix_all() == READER % "(aws_instance.x[*].id)[0]"

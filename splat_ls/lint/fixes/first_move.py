@@ -61,7 +61,8 @@ def first_move(
     if not is_editable or lacks_moved_blocks(module):
         return FirstMove.IN_DOUBT
     # Write no move for a `count` that an override adds, because that move would destroy the block in other clones.
-    if module.with_unknown_overrides.declaration(block.address) is None:
+    original = module.without_overrides.declaration(block.address)
+    if original is None or original.repetition is not block.repetition:
         return FirstMove.IN_DOUBT
     return FirstMove.NEEDED
 

@@ -26,7 +26,7 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import equivalent_steps
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.lint.failures.failure_site import failure_sites
-from splat_ls.lint.fixes.fix import Caveat, Effect, Fix
+from splat_ls.lint.fixes.fix import Effect, Fix
 from splat_ls.lint.heuristics.switches import is_on, is_switch, names_switch
 from splat_ls.lint.messages.phrases import as_clause
 from splat_ls.splat.convert.bulk_limits import bulk_limits, is_resource_argument, is_surely_scalar
@@ -64,14 +64,12 @@ class Verdict(Record):
 def modern_idiom(context: NodeContext) -> Verdict | None:
     """Returns the verdict on the old idiom at a node. None for other nodes."""
     verdict = _verdict(context)
-    if verdict is None or verdict.form is None or context.with_unknown_overrides is context:
+    if verdict is None or verdict.fix is None or context.without_overrides is context:
         return verdict
-    elsewhere = _verdict(context.with_unknown_overrides)
-    if elsewhere and elsewhere.form == verdict.form and (elsewhere.fix or not verdict.fix):
+    in_other_clones = _verdict(context.without_overrides)
+    if in_other_clones and in_other_clones.fix == verdict.fix:
         return verdict
-    remark = "; ".join(filter(None, (Caveat.OVERRIDE.value, verdict.form.remark)))
-    reason = verdict.reason or "a rewrite would rely on an override file, which other clones may lack"
-    return Verdict(verdict.idiom, replace(verdict.form, remark=remark, needs_warning=True), reason=reason)
+    return replace(verdict, fix=None, reason="a rewrite would rely on an override file, which other clones may lack")
 
 
 def _verdict(context: NodeContext) -> Verdict | None:
@@ -147,7 +145,7 @@ def _needs_try(idiom: OldIdiom) -> bool:
 
 def _empty_string_as_one(idiom: OldIdiom) -> Iterator[Conversion]:
     """Yields `one(x[*].a)` for an idiom that gives `""` while `x` is off."""
-    context = idiom.context.with_unknown_overrides
+    context = idiom.context
     splat, *later = idiom.splats
     if later or idiom.fallback_code != '""' or not names_switch(context, splat.site.source):
         return

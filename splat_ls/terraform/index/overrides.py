@@ -7,37 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import dropwhile
-from typing import Final
 
-from splat_ls.base.record import replace
-from splat_ls.hcl.syntax.items import Attribute, Block, PlacedAttribute
+from splat_ls.hcl.syntax.items import Block, PlacedAttribute
 from splat_ls.terraform.index.declaration import Declaration, generated_type, nested_blocks
 from splat_ls.terraform.index.file_names import is_override
-
-_SHAPING: Final = ("count", "for_each", "enabled", "value", "type")
-"""The arguments that decide a block's instances, or the shape of a value.
-
-A variable's `default` isn't among them, because an edit has to suit every value of that variable anyway.
-"""
-
-
-def with_unknown_overrides(merged: Declaration, written: Sequence[Declaration]) -> Declaration | None:
-    """Returns a declaration in which each `_SHAPING` argument that an override changes has an unknown value.
-
-    None if an override adds a `count` or `for_each`, because a reference then has another form in other clones.
-    """
-    original, *overrides = written
-    if not merged.is_overridden or merged.address.startswith("terraform."):
-        return merged
-    if merged.repetition is not original.repetition:
-        return None
-    unknown = {}
-    for name in _SHAPING:
-        texts = {override.arguments[name].text for override in overrides if name in override.arguments}
-        if any(name not in original.arguments or text != original.arguments[name].text for text in texts):
-            # Refer to an undeclared name that includes the address, so that two overridden counts don't look equal.
-            unknown[name] = Attribute(f"{name} = _.{merged.address}", name, value_start=len(f"{name} ="))
-    return replace(merged, read=lambda: {**merged.arguments, **unknown}) if unknown else merged
 
 
 def is_replaced(placed: PlacedAttribute, written: Sequence[Declaration]) -> bool:

@@ -10,7 +10,7 @@ from collections.abc import Set as AbstractSet
 from typing import Final, TypeAlias, cast
 from weakref import WeakValueDictionary
 
-from splat_ls.base.queries import QueryCache
+from splat_ls.base.queries import QueryCache, Tracker
 from splat_ls.base.record import Record, field, replace
 from splat_ls.terraform.index.environments import ENVIRONMENTS
 from splat_ls.terraform.module.shared_calls import SharedCalls
@@ -50,8 +50,8 @@ class Caches(Record, eq=False, weakref=True):
     """
 
     @classmethod
-    def empty(cls) -> Caches:
-        own = QueryCache()
+    def empty(cls, tracker: Tracker | None = None) -> Caches:
+        own = QueryCache(tracker or Tracker())
         return cls(own, in_plan=own.overlay(stale={DEFAULTS}))
 
     def surviving(self, changed: AbstractSet[str]) -> Caches:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import Final, Generic, Protocol, TypeVar
 
@@ -45,8 +45,7 @@ class ModuleDatabase(Generic[M_co]):
         self._caches_by_content = caches_by_content
         self._older = older  # Released once `_caches` has inherited its results.
         self._caches: Caches | None = None  # None until the first query, because comparing versions reads the files.
-        self.with_unknown_overrides: ModuleDatabase[M_co] | None = None
-        """The database of `Module.with_unknown_overrides`, which sets this attribute on first use."""
+        self._without_overrides: ModuleDatabase[M_co] | None = None
 
     @property
     def has_caches(self) -> bool:
@@ -74,6 +73,13 @@ class ModuleDatabase(Generic[M_co]):
         """Returns the database after some edits. It keeps the cached results that the edits don't affect."""
         older = self if self.has_caches else self._older
         return ModuleDatabase(self.sources.edited(files), self._caches_by_content, older)
+
+    def without_overrides(self, for_child: Callable[[M_co], M_co]) -> ModuleDatabase[M_co]:
+        """Returns the database of `Sources.without_overrides`. Its queries pass their dependencies on to ours."""
+        if self._without_overrides is None:
+            self._without_overrides = ModuleDatabase(self.sources.without_overrides(for_child))
+            self._without_overrides._caches = Caches.empty(self.caches.own.tracker)
+        return self._without_overrides
 
     def changed_since(self, older: ModuleDatabase[M_co]) -> frozenset[str]:
         """Returns the dependencies that the edits since `older` invalidate."""

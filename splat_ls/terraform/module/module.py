@@ -10,7 +10,7 @@ variables, so its results are valid for every caller. Each of these returns a `M
     module.with_unknown(names)      like `in_plan`, except that some variables are unknown
     module.assuming(name, value)    like `module`, but its plan only knows the value of one variable
     module.with_edit(old, new)      one attribute is replaced, for example by a candidate fix
-    module.with_unknown_overrides   like `module`, but the counts and values that override files set are unknown
+    module.without_overrides        like `module`, in a clone that lacks the override files
     called_module(module, name)     a child module, with the arguments of this call
 
 Much of the analysis compares two variants. For example, a variable is to blame for a failure if the failure disappears
@@ -84,7 +84,7 @@ class _Derived(Record, frozen=False):
 
     in_plan: Module | None = None
     without_passwords: Module | None = None
-    with_unknown_overrides: Module | None = None
+    without_overrides: Module | None = None
     environments: dict[str, Module] = field(default_factory=dict)
     trials: dict[Hashable, Module] = field(default_factory=dict)
     with_unknown: dict[frozenset[str], Module] = field(default_factory=dict)
@@ -163,7 +163,7 @@ class Module:
     def is_replaced(self, placed: PlacedAttribute) -> bool:
         """Returns whether an override file replaces an attribute. If so, the engine never evaluates the attribute."""
         address = owner_address(placed)
-        if address is None or self.database.sources.index.hides_overrides:
+        if address is None:
             return False
         return is_replaced(placed, self.written(address))
 
@@ -270,11 +270,9 @@ class Module:
         self.caches.own.tracker.record(dependencies)
         return result, dependencies
 
-    def reads_override(self, query: Callable[[], object]) -> bool:
-        """Returns whether `query` may have another result in `with_unknown_overrides`."""
-        _, dependencies = self.track_dependencies(query)
-        sources = self.database.sources
-        return sources.has_overrides if ANY_EDIT in dependencies else any(map(sources.is_overridden, dependencies))
+    def is_overridden(self, dependencies: AbstractSet[str]) -> bool:
+        """Returns whether a query with these dependencies may have another result in `without_overrides`."""
+        return ANY_EDIT in dependencies or any(map(self.database.sources.is_overridden, dependencies))
 
     # ------------------------------------------------------------------------------------ variants
 
@@ -360,25 +358,21 @@ class Module:
         return self._derived.without_passwords
 
     @property
-    def with_unknown_overrides(self) -> Module:
-        """The variant whose results hold with or without the override files, also those of called modules.
+    def without_overrides(self) -> Module:
+        """The variant without the override files of this module and of all that it calls. Without any, it's `self`.
 
         No automatic edit may rest on an override file, because such a file is often private.
         For example, with `count = 1` in an override, `x[0].id` only equals `join(",", x[*].id)` in that one clone.
-        This variant has its own caches, which don't survive an edit. If no override matters, the result is `self`.
         """
-        database = self.database
-        if database.sources.index.hides_overrides or not database.sources.has_overrides:
+        # Record nothing, because a new override invalidates each address that the override changes.
+        if not self.database.sources.has_overrides:
             return self
-        self.record(ANY_EDIT)
-        if database.with_unknown_overrides is None:
-            sources = database.sources.with_unknown_overrides(lambda child: child.with_unknown_overrides)
-            database.with_unknown_overrides = ModuleDatabase(sources)
-        if self._derived.with_unknown_overrides is None:
-            caches = Caches.empty()
+        if self._derived.without_overrides is None:
+            database = self.database.without_overrides(for_child=lambda child: child.without_overrides)
+            caches = Caches.empty(self.caches.own.tracker)
             layer = caches.for_plan(caches.own) if self.variant.is_plan else caches
-            self._derived.with_unknown_overrides = Module(database.with_unknown_overrides, self.variant, layer)
-        return self._derived.with_unknown_overrides
+            self._derived.without_overrides = Module(database, self.variant, layer)
+        return self._derived.without_overrides
 
     def with_edit(self, placed: PlacedAttribute, attribute: Attribute) -> Module:
         """Returns a variant that evaluates `attribute` instead of `placed`. The files stay unchanged."""

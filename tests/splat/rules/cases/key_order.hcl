@@ -336,9 +336,9 @@ resource "aws_instance" "this" { user_data = join(" ", local.pairs) }
 
 locals { ids = terraform_data.named[*].id }
 #>             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error map-splat: `terraform_data.named` uses `for_each`, so it's a map, not a list
-#> unsafe: Use `values(terraform_data.named)[*].id`
-#> update: Use `[for o in terraform_data.named : o.id]`
-#> update: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys)
+#> manual: Use `values(terraform_data.named)[*].id` (sorted by key; relies on an override file)
+#> manual: Use `[for o in terraform_data.named : o.id]` (sorted by key; relies on an override file)
+#> manual: Use `{ for k, o in terraform_data.named : k => o.id }` (keeps the keys; relies on an override file)
 resource "terraform_data" "this" { triggers_replace = local.ids }
 #- override.tf
 resource "terraform_data" "this" { triggers_replace = 1 }
