@@ -130,6 +130,9 @@ def outcome(editor, file, trigger, at=0):
         (OPTIONAL + KEYLESS, "module.m.aws_eip.a", (True, False)),
         (OPTIONAL + KEYLESS, "module.m.aws_eip.b", (False, False)),
         (OPTIONAL + KEYLESS, "module.m.aws_eip.a[0]", (False, True)),
+        (OPTIONAL + KEYLESS, "module.m", (True, False)),
+        (OPTIONAL + KEYLESS, "module.other", (False, False)),
+        (OPTIONAL + KEYLESS, "module.other.aws_eip.a", (False, False)),
         (CALL + CALL_READERS, "module.m.module.a", (True, False)),
         (CALL + CALL_READERS, "module.m.module.a[0].aws_eip.b", (False, True)),
     ],
@@ -138,7 +141,8 @@ def outcome(editor, file, trigger, at=0):
 def test_the_moves_of_a_caller_count(editor, tmp_path, text, target, expected, trigger):
     # The caller comes after more folders than a check scans.
     write(tmp_path, {f"a{number}/main.tf": "" for number in range(120)})
-    caller = {"z/main.tf": 'module "m" { source = "../m" }\n', "z/moves.tf": moved("aws_eip.old", target)}
+    calls = 'module "m" { source = "../m" }\nmodule "other" { source = "../a0" }\n'
+    caller = {"z/main.tf": calls, "z/moves.tf": moved("aws_eip.old", target)}
     write(tmp_path, {**caller, "m/main.tf": text})
     assert outcome(editor, editor.open("m/main.tf", text), trigger) == expected
 

@@ -49,7 +49,9 @@ def first_move(
     outer_moves = list(in_callers())
     sources = [*moved_steps(module, block, "from"), *_steps_in_callers(outer_moves, block, "from")]
     targets = [*moved_steps(module, block, "to"), *_steps_in_callers(outer_moves, block, "to")]
-    if block.block.type == "resource" and not sources and not targets:
+    # A move of the whole module counts too, because the engines don't move a resource to `[0]` in the same plan.
+    is_in_moved_module = any(_ends_at_module(move) for move in outer_moves)
+    if block.block.type == "resource" and not sources and not targets and not is_in_moved_module:
         return FirstMove.UNNEEDED
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
     # For example, the new move makes a cycle with a move from `module.x.r` to `module.x[0].r`.
@@ -76,13 +78,20 @@ def moved_steps(module: Module, block: Declaration, argument: str) -> Iterator[S
 
 
 def _steps_in_callers(moves: Iterable[Block], block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
-    """Like `moved_steps`, but for an address such as `module.net.aws_vpc.main` in a caller. Any call's name counts."""
+    """Like `moved_steps`, but for an address such as `module.net.aws_vpc.main` in a caller."""
     names = block.address.split(".")
     for move in moves:
         _, steps = split_address(move.expression(argument))
         for at in range(len(steps)):
             if [step_name(step) for step in steps[at : at + len(names)]] == names:
                 yield steps[at + len(names) :]
+
+
+def _ends_at_module(move: Block) -> bool:
+    """Returns whether the `to` of a caller's move is like `module.net` or `module.net[0].module.subnets`."""
+    _, steps = split_address(move.expression("to"))
+    names = [step.name for step in steps if isinstance(step, AttributeStep)]
+    return all(name == "module" for name in names[::2])
 
 
 def move_edit(module: Module, block: Declaration) -> TextEdit:
