@@ -225,3 +225,10 @@ def test_a_failing_index_keeps_its_reason_if_null_is_the_only_way_out():
 def test_an_item_gets_no_concat_among_very_many_optional_items(other, number, is_offered):
     items = ", ".join(["X.id", *[other] * number])
     assert any("concat" in title for title in titles(OUTPUT % f"[{items}]")) is is_offered
+
+
+@pytest.mark.parametrize("override", ["", "#- override.tf\nlocals { size = 0 }\n"])
+def test_a_reader_with_the_same_constant_count_gets_its_own_index(override):
+    text = "locals { size = 1 }\n" + SAME_SWITCH % "X.id" + override
+    files = {path: code.replace(SWITCH, "count = local.size") for path, code in files_with(text).items()}
+    assert short(menu(files)[0].title) == "Use `X[count.index].id`"
