@@ -42,10 +42,11 @@ from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
 from splat_ls.terraform.semantic.readers import final_uses, is_opaque, picks_part
 from splat_ls.terraform.semantic.references import BlockReference, block_reference, trigger_reference
 
-_MAX_OPTIONAL_ITEMS: Final = 20
+_MAX_OPTIONAL_ITEMS: Final = 40
 """An item only gets a `concat` if its list has at most this many items that read a block with `count`.
 
 Each such fix rewrites the whole list, so the time grows quadratically. For example, 80 items would take 4 s.
+The limit leaves room for one item in each region of a cloud.
 """
 
 

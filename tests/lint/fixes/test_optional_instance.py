@@ -220,7 +220,7 @@ def test_a_failing_index_keeps_its_reason_if_null_is_the_only_way_out():
 
 
 @pytest.mark.parametrize(
-    ("other", "number", "is_offered"), [("X.id", 19, True), ("X.id", 20, False), ('"vpn"', 100, True)]
+    ("other", "number", "is_offered"), [("X.id", 39, True), ("X.id", 40, False), ('"vpn"', 100, True)]
 )
 def test_an_item_gets_no_concat_among_very_many_optional_items(other, number, is_offered):
     items = ", ".join(["X.id", *[other] * number])
