@@ -147,6 +147,20 @@ def test_the_moves_of_a_caller_count(editor, tmp_path, text, target, expected, t
     assert outcome(editor, editor.open("m/main.tf", text), trigger) == expected
 
 
+@pytest.mark.parametrize(
+    ("moves", "override", "expected"),
+    [
+        (moved("module.m.aws_eip.b", "aws_eip.b"), "", (False, False)),
+        (moved("module.old", "module.m"), 'module "m" { source = "../fork" }\n', (True, False)),
+    ],
+    ids=["another resource leaves the module", "an override points the call elsewhere"],
+)
+def test_a_callers_move_only_counts_if_it_moves_the_block(editor, tmp_path, moves, override, expected):
+    caller = {"z/main.tf": 'module "m" { source = "../m" }\n' + moves, "z/override.tf": override}
+    write(tmp_path, {**caller, "m/main.tf": OPTIONAL + KEYLESS})
+    assert outcome(editor, editor.open("m/main.tf", OPTIONAL + KEYLESS), trigger=1) == expected
+
+
 @pytest.mark.parametrize("trigger", [1, AUTOMATIC])
 def test_a_block_in_a_linked_file_gets_the_reminder_instead_of_its_move(editor, tmp_path, trigger):
     write(tmp_path, {".git/HEAD": "", "dev/call.tf": CALL, "prod/main.tf": CALL_READERS})

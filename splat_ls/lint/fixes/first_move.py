@@ -89,9 +89,9 @@ def _steps_in_callers(moves: Iterable[Block], block: Declaration, argument: str)
 
 def _ends_at_module(move: Block) -> bool:
     """Returns whether the `to` of a caller's move is like `module.net` or `module.net[0].module.subnets`."""
-    _, steps = split_address(move.expression("to"))
+    address, steps = split_address(move.expression("to"))
     names = [step.name for step in steps if isinstance(step, AttributeStep)]
-    return all(name == "module" for name in names[::2])
+    return address is not None and address.startswith("module.") and all(name == "module" for name in names[::2])
 
 
 def move_edit(module: Module, block: Declaration) -> TextEdit:
