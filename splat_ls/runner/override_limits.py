@@ -17,29 +17,32 @@ from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.semantic.context import AttributeContext
 
 
-def for_any_clone(attribute: AttributeContext, check: Callable[[AttributeContext], list[Finding]]) -> list[Finding]:
+def findings_for_any_clone(
+    attribute: AttributeContext, check: Callable[[AttributeContext], list[Finding]]
+) -> list[Finding]:
     """Returns the findings of `check`. A fix that rests on an override is left to the author, with a warning."""
     module = attribute.module
     if attribute.without_overrides is attribute:
         return check(attribute)
     # Use a fresh context, because the `cached_property`s of `attribute` would record no dependencies.
     findings, dependencies = module.track_dependencies(partial(check, AttributeContext(module, attribute.placed)))
-    if not any(finding.menu or finding.fix_elsewhere for finding in findings) or not module.is_overridden(dependencies):
+    has_fixes = any(finding.menu or finding.fix_elsewhere for finding in findings)
+    if not has_fixes or not module.depends_on_override(dependencies):
         return findings
 
     in_other_clones = _by_key(check(attribute.without_overrides))
-    limited = [_limited(own, in_other_clones.get(_key(own))) for own in findings]
-    if all(own.safe_fix == new.safe_fix for own, new in zip(findings, limited, strict=True)):
-        return limited
+    demoted = [_demoted_finding(own, in_other_clones.get(_key(own))) for own in findings]
+    if all(own.safe_fix == new.safe_fix for own, new in zip(findings, demoted, strict=True)):
+        return demoted
 
     # Replace a lost safe fix with a portable one, which keeps the value however the source is declared.
     # For example, `x.*.id[0]` becomes `(x[*].id)[0]` instead of `x[0].id`.
     in_empty_module = _by_key(check(AttributeContext(Module.of({}), attribute.placed)))
     for number, own in enumerate(findings):
         portable = in_empty_module.get(_key(own))
-        if own.safe_fix != limited[number].safe_fix and portable and portable.safe_fix:
-            limited[number] = _with_first(limited[number], portable.safe_fix, in_other_clones.get(_key(own)))
-    return limited
+        if own.safe_fix != demoted[number].safe_fix and portable and portable.safe_fix:
+            demoted[number] = _with_first(demoted[number], portable.safe_fix, in_other_clones.get(_key(own)))
+    return demoted
 
 
 def _by_key(findings: Iterable[Finding]) -> dict[Hashable, Finding]:
@@ -51,16 +54,16 @@ def _key(finding: Finding) -> Hashable:
     return Topic.LEGACY if Topic.LEGACY in finding.topics else finding.code, finding.location_key
 
 
-def _limited(own: Finding, other: Finding | None) -> Finding:
+def _demoted_finding(own: Finding, other: Finding | None) -> Finding:
     """Compares the fixes of a finding with those of `other`, the same finding without the overrides."""
     if other is None:
         other = replace(own, fixes=(), guesses=(), fix_elsewhere=None)
-    fixes = [_judged(fix, other.menu) for fix in own.fixes]
+    fixes = [_demoted_fix(fix, other.menu) for fix in own.fixes]
     # Require a repair that's first to be first in both checks, because `--unsafe` and the message take the first fix.
     if own.fixes and not own.fixes[0].is_safe:
-        fixes[0] = _judged(fixes[0], other.fixes[:1])
-    guesses = tuple(_judged(guess, other.menu) for guess in own.guesses)
-    fix_of_local = own.fix_elsewhere and _judged(own.fix_elsewhere, [other.fix_elsewhere])
+        fixes[0] = _demoted_fix(fixes[0], other.fixes[:1])
+    guesses = tuple(_demoted_fix(guess, other.menu) for guess in own.guesses)
+    fix_of_local = own.fix_elsewhere and _demoted_fix(own.fix_elsewhere, [other.fix_elsewhere])
     return replace(own, fixes=tuple(fixes), guesses=guesses, fix_elsewhere=fix_of_local)
 
 
@@ -71,11 +74,16 @@ def _with_first(finding: Finding, portable: Fix, other: Finding | None) -> Findi
     return replace(finding, fixes=(portable, *(fix for fix in finding.fixes if fix.edits != portable.edits)))
 
 
-def _judged(fix: Fix, in_other_clones: Sequence[Fix | None]) -> Fix:
+def _demoted_fix(fix: Fix, in_other_clones: Sequence[Fix | None]) -> Fix:
     """Returns `fix` with a warning, unless `in_other_clones` has the same edits with no further doubts."""
     if same := next((other for other in in_other_clones if other and other.edits == fix.edits), None):
-        if same.applicability.rank <= fix.applicability.rank and set(same.warnings) <= set(fix.warnings):
+        has_same_doubts = set(same.warnings) <= set(fix.warnings)
+        if has_same_doubts and same.applicability.rank <= fix.applicability.rank:
             return fix
+        # A fix that's automatic in both checks needs no warning, so it only takes the weaker applicability.
+        # For example, the other clones may only apply the fix with "Update all references".
+        if has_same_doubts and same.applicability.is_opt_in:
+            return replace(fix, applicability=same.applicability)
         fix = fix.with_warnings(same.warnings)
     if fix.applicability is not Applicability.GUESS:
         fix = replace(fix, applicability=Applicability.MANUAL)

@@ -352,8 +352,25 @@ def test_a_repair_stays_automatic_if_the_override_has_the_same_mistake():
     assert only_finding(files).menu == only_finding(module(text, "", {})).menu
 
 
-def test_the_override_file_itself_gets_its_fixes(splat_ls):
-    override = 'resource "aws_instance" "x" { count = 1 }\n' + READER
+@pytest.mark.parametrize("value", ["true", "false"])
+def test_a_reader_with_the_same_overridden_switch_gets_its_index(splat_ls, value):
+    text = "locals { on = var.on }\n" + COUNTED_READER % ("local.on ? 1 : 0", "%s")
+    files = module(
+        text % "aws_instance.x.id", "count = local.on ? 1 : 0", {"override.tf": f"locals {{ on = {value} }}"}
+    )
+    assert fixed(splat_ls, "fix --unsafe", files) == text % "aws_instance.x[0].id"
+
+
+def test_an_update_that_all_clones_make_has_no_warning():
+    move = 'moved {\n  from = aws_instance.x[0]\n  to   = aws_instance.x["a"]\n}\n'
+    override = {"override.tf": 'resource "aws_instance" "x" { for_each = toset(["a"]) }\n'}
+    finding = only_finding(module(move + OUTPUT % "aws_instance.x[0].id", KEYS, override))
+    assert likely_repair(finding).title == 'Use `aws_instance.x["a"].id`'
+
+
+@pytest.mark.parametrize("reader", [READER, 'provider "google" {\n  region = %s\n}\n'])
+def test_the_override_file_itself_gets_its_fixes(splat_ls, reader):
+    override = 'resource "aws_instance" "x" { count = 1 }\n' + reader
     splat_ls.write(module(READER % "null", "count = var.n", {"override.tf": override % "aws_instance.x.id"}))
     splat_ls("fix --unsafe")
     assert splat_ls.read("override.tf") == override % "aws_instance.x[0].id"

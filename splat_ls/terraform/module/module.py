@@ -160,6 +160,10 @@ class Module:
         self.record(address)
         return self.database.sources.index.written(address)
 
+    def is_in_override(self, placed: PlacedAttribute) -> bool:
+        # Record nothing, because no edit moves a block to another file.
+        return placed.blocks[0] in self.database.sources.index.override_blocks
+
     def is_replaced(self, placed: PlacedAttribute) -> bool:
         """Returns whether an override file replaces an attribute. If so, the engine never evaluates the attribute."""
         address = owner_address(placed)
@@ -270,9 +274,9 @@ class Module:
         self.caches.own.tracker.record(dependencies)
         return result, dependencies
 
-    def is_overridden(self, dependencies: AbstractSet[str]) -> bool:
+    def depends_on_override(self, dependencies: AbstractSet[str]) -> bool:
         """Returns whether a query with these dependencies may have another result in `without_overrides`."""
-        return ANY_EDIT in dependencies or any(map(self.database.sources.is_overridden, dependencies))
+        return ANY_EDIT in dependencies or any(map(self.database.sources.has_override_at, dependencies))
 
     # ------------------------------------------------------------------------------------ variants
 
