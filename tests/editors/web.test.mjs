@@ -357,6 +357,8 @@ test("the idioms that stay are listed with their reasons, also after converting 
   assert.equal(new Set(listed.map(([, reason]) => reason)).size, 4);
 
   await own.locator("#all button", { hasText: "is an old idiom" }).first().click();
+  // Wait for the new buttons, because the last idiom has one with the same title, which would lose the focus.
+  await own.locator("#here button", { hasText: "main[0].id" }).waitFor();
   await own.getByRole("button", { name: "Convert old idioms in this file" }).press("Enter");
   await own.locator(".cm-line", { hasText: "g = try(" }).waitFor();
   await own.locator("#all h2", { hasText: /^(No findings|1 finding)$/ }).waitFor();
