@@ -51,7 +51,8 @@ def _by_key(findings: Iterable[Finding]) -> dict[Hashable, Finding]:
 
 def _key(finding: Finding) -> Hashable:
     # Ignore the code of a legacy splat's finding, because the values decide which rule reports an index after `.*`.
-    return Topic.LEGACY if Topic.LEGACY in finding.topics else finding.code, finding.location_key
+    kind = Topic.LEGACY if Topic.LEGACY in finding.topics else finding.code
+    return kind, finding.location_key
 
 
 def _demoted_finding(own: Finding, other: Finding | None) -> Finding:

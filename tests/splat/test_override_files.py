@@ -173,6 +173,14 @@ def test_a_repair_stays_first_but_is_left_to_the_author(argument, override, code
     assert likely_repair(finding) is None
 
 
+@pytest.mark.parametrize("name", [name for name in OVERRIDES if name != "added count"])
+@pytest.mark.parametrize("code", [*dict(REPAIRS), "toset(aws_instance.x[*].id)[0]"])
+def test_no_fix_is_automatic_if_other_clones_may_have_several_instances(name, code):
+    finding = only_finding(module(READER % code, *OVERRIDES[name]))
+    assert Caveat.OVERRIDE in finding.fixes[0].warnings
+    assert {fix.applicability for fix in finding.fixes} == {Applicability.MANUAL}
+
+
 @pytest.mark.parametrize(
     ("text", "argument", "override"),
     [
@@ -234,7 +242,7 @@ def test_a_repair_for_an_added_repetition_or_a_switch_has_a_warning(code, argume
     assert "relies on an override file" in fix.title
 
 
-def test_the_search_for_an_override_follows_a_long_chain_of_locals():
+def test_an_override_counts_through_a_long_chain_of_locals():
     chain = "".join(f"locals {{ n{number + 1} = local.n{number} + 0 }}\n" for number in range(1000))
     text = "locals { n0 = local.size }\n" + chain + READER % "aws_instance.x.id"
     assert Caveat.OVERRIDE in only_finding(module(text, "count = local.n1000", SETS_LOCAL)).fixes[0].warnings
@@ -263,7 +271,7 @@ def test_an_overridden_reader_gets_the_fixes_that_ignore_its_count(splat_ls):
     assert 'join(",", var.hosts[*].name)' in fixed(splat_ls, "fix --unsafe", module(text, "", SETS_LOCAL))
 
 
-def test_the_search_for_an_override_ends_in_a_cycle(splat_ls):
+def test_a_count_in_a_cycle_gets_the_safe_fix_beside_an_override(splat_ls):
     text = "locals {\n  a = local.b\n  b = local.a\n}\n" + READER
     files = module(text % "aws_instance.x.*.id[0]", "count = local.a ? 1 : 0", UNRELATED)
     assert fixed(splat_ls, "fix", files) == text % "(aws_instance.x[*].id)[0]"

@@ -62,7 +62,8 @@ def first_move(
     is_editable = is_linted(block.path) and not block.is_broken and block.path not in skipped_files
     if not is_editable or lacks_moved_blocks(module):
         return FirstMove.IN_DOUBT
-    # Write no move for a `count` that an override adds, because that move would destroy the block in other clones.
+    # Write no move for a `count` that an override adds, because other clones lack that `count`.
+    # There, both engines refuse the move with "Moved object still exists".
     original = module.without_overrides.declaration(block.address)
     if original is None or original.repetition is not block.repetition:
         return FirstMove.IN_DOUBT
@@ -90,8 +91,11 @@ def _steps_in_callers(moves: Iterable[Block], block: Declaration, argument: str)
 def _ends_at_module(move: Block) -> bool:
     """Returns whether the `to` of a caller's move is like `module.net` or `module.net[0].module.subnets`."""
     address, steps = split_address(move.expression("to"))
+    if address is None or not address.startswith("module."):
+        return False
+    # The names alternate between a type and a label, as in `module.subnets.aws_subnet.a`.
     names = [step.name for step in steps if isinstance(step, AttributeStep)]
-    return address is not None and address.startswith("module.") and all(name == "module" for name in names[::2])
+    return all(type_ == "module" for type_ in names[::2])
 
 
 def move_edit(module: Module, block: Declaration) -> TextEdit:
