@@ -6,7 +6,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import get_args, get_type_hints
 
-from splat_ls.lint.fixes.fix import Effect, FixWarning
+from splat_ls.lint.fixes.fix import Effect, FixWarning, WhileOff
 from splat_ls.splat.convert.conversion import Assumption, Conversion
 
 ROOT = Path(__file__).parents[1]
@@ -32,9 +32,13 @@ DESCRIPTIONS = {
 """The remarks that only say what a fix writes. Any other remark is a warning, and needs a row."""
 
 
-def documented():
+def first_cells():
     _, table = (ROOT / "docs" / "warnings.md").read_text("utf-8").split("| Warning | What to check |\n|---|---|\n")
-    return {warning for cell in re.findall(r"(?m)^\| (.+?) \|", table) for warning in cell.split(", ")}
+    return re.findall(r"(?m)^\| (.+?) \|", table)
+
+
+def documented():
+    return {warning for cell in first_cells() for warning in cell.split(", ")}
 
 
 def texts_in(node, constants):
@@ -95,7 +99,11 @@ def effects_of_conversions():
 
 
 def test_the_table_has_each_warning_and_no_other():
-    warnings = {warning.value for kind in get_args(FixWarning) for warning in kind}
+    warnings = {warning.value for kind in (*get_args(FixWarning), WhileOff) for warning in kind}
     labels = {*warnings, Effect.ADDS_TRY.value, *remarks(), *effects_of_conversions()}
     assert documented() == labels - DESCRIPTIONS
     assert labels >= DESCRIPTIONS
+
+
+def test_the_rows_are_sorted():
+    assert first_cells() == sorted(first_cells(), key=lambda cell: cell.replace("`", ""))

@@ -40,12 +40,12 @@ class SameCount(Record):
 
     @property
     def title(self) -> str:
-        return f"Give this block the same `count`, so that it goes away with `{self.source.address}`"
+        return f"Give this block the same `count` as `{self.source.address}` (both are destroyed while off)"
 
     @property
     def note(self) -> str:
         """The words of a note that points at `reader`."""
-        advice = f"If `{self.reader.address}` should go away with `{self.source.address}`, give it the same `count`"
+        advice = f"To destroy `{self.reader.address}` while `{self.source.address}` is off, give both the same `count`"
         return f"{advice}. It's declared"
 
     def edits(self, skipped_files: Collection[str]) -> tuple[dict[str, tuple[TextEdit, ...]], list[str]]:

@@ -29,6 +29,7 @@ from splat_ls.lint.failures.shared_cause import cause_at
 from splat_ls.lint.failures.unexpected_failures import unexpected_failures
 from splat_ls.lint.fixes.brackets import bracket_fixes
 from splat_ls.lint.fixes.fix import Candidate, CauseFix, Fix, as_unsafe
+from splat_ls.lint.fixes.off_labels import null_while_off
 from splat_ls.lint.fixes.replace import replace_node
 from splat_ls.lint.heuristics.forgotten_splat import lacks_splat
 from splat_ls.lint.heuristics.nesting import is_nested_by_other_mistake
@@ -253,6 +254,9 @@ def _cause_fixes(site: FailureSite, at_the_use: Iterable[Candidate]) -> Iterator
         yield CauseFix(cause.context, replace_node(cause.context, cause.repair))
     elif cause.kind is CauseKind.NESTED_LISTS and is_nested_by_other_mistake(cause.context):
         return  # `flatten` would only hide that mistake.
+    elif cause.kind is CauseKind.OPTIONAL_INSTANCE:
+        fix = null_while_off(replace_node(cause.context, cause.repair), cause.context)
+        yield CauseFix(cause.context, as_unsafe(fix))
     else:
         yield CauseFix(cause.context, as_unsafe(replace_node(cause.context, cause.repair)))
     # Also offer a fix for each of the less likely causes. Without `as_unsafe`, these fixes are only applied by hand.

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.moves import moved
-from tests.support.optional_blocks import MODULE, RESOURCE, action_with, applied, files_with, menu
+from tests.support.optional_blocks import MODULE, RESOURCE, SWITCH, action_with, applied, files_with, menu
 
 ONE_OUTPUT = 'output "a" { value = X.id }\n'
 TWO_OUTPUTS = ONE_OUTPUT + 'output "b" { value = [X.id] }\n'
@@ -63,7 +63,7 @@ def test_the_command_waits_for_the_move(splat_ls, source, rest):
     report = splat_ls("check").out
     assert ("add a `moved` block with `from = " in report) is ((source, rest) in NEEDED)
     is_unneeded = (source, rest) in UNNEEDED
-    assert ("(may need a `moved` block)" in report) is not is_unneeded
+    assert ("may need a `moved` block)" in report) is not is_unneeded
     splat_ls("fix --unsafe")
     assert (".x.id" not in splat_ls.read("main.tf")) is is_unneeded
 
@@ -78,7 +78,7 @@ def test_the_note_gives_the_block(splat_ls):
     [
         (ONE_OUTPUT, "Update the reference to `module.x`, and add a `moved` block"),
         (ARGUMENT + ONE_OUTPUT, "Update 1 of 2 references to `module.x`, and add a `moved` block"),
-        (ARGUMENT, "Update the address of `module.x` with a `moved` block"),
+        (ARGUMENT, "Add a `moved` block for `module.x`"),
     ],
 )
 def test_the_move_comes_first_on_any_reference(readers, title):
@@ -112,3 +112,10 @@ def test_the_move_starts_on_a_line_of_its_own(ending, newline):
     files["x.tf"] = files["x.tf"].replace("\n", newline)
     expected = ending.rstrip("\n") + "\n\n" + moved("module.x", "module.x[0]")
     assert applied(update(files), files)["x.tf"].endswith(expected.replace("\n", newline))
+
+
+def test_a_count_that_an_override_adds_gets_no_move():
+    files = files_with(ONE_OUTPUT + f'#- override.tf\nmodule "x" {{ {SWITCH} }}\n', MODULE.replace(SWITCH, ""))
+    offered = menu(files)
+    assert offered
+    assert not [action for action in offered if "from = " in "".join(applied(action, files).values())]

@@ -33,7 +33,7 @@ def test_one_action_adds_the_count_and_indexes_every_reference():
 """
     files = files_with(old)
     action = same_count(files)
-    assert action.title == "Give this block the same `count`, so that it goes away with `terraform_data.x`"
+    assert action.title == "Give this block the same `count` as `terraform_data.x` (both are destroyed while off)"
     assert not action.is_preferred
     assert action.message is None
     assert after_fix(old) == old.replace("X.id", "X[0].id").replace("subnet\n", f"subnet\n  {SWITCH}\n\n")
@@ -108,6 +108,7 @@ def test_a_module_that_is_too_old_for_moves_gets_a_reminder():
         (READER + moved("terraform_data.a[0]", "terraform_data.a"), SWITCH),
         (READER + '#- override.tf\nresource "terraform_data" "a" {\n  triggers_replace = 1\n}\n', SWITCH),
         (READER + '#- override.tf\nresource "terraform_data" "x" {\n  count = var.other ? 1 : 0\n}\n', SWITCH),
+        (READER + "locals { size = 2 }\n#- override.tf\nlocals { size = var.on ? 1 : 0 }\n", "count = local.size"),
         (CALL + 'terraform { required_version = "~> 0.12.0" }\n', SWITCH),
         (CALL + '#- child/provider.tf\nprovider "aws" { region = "eu-west-1" }\n', SWITCH),
         (CALL + '#- child/b.tf\nmodule "b" { source = "./b" }\n#- child/b/main.tf\nprovider "aws" {}\n', SWITCH),
@@ -134,7 +135,7 @@ def test_an_import_of_another_block_is_no_obstacle():
 @pytest.mark.parametrize(("reader", "has_note"), [(READER, True), ('output "a" { value = X.id }\n', False)])
 def test_the_command_line_only_mentions_it(splat_ls, reader, has_note):
     splat_ls.write(files_with(reader))
-    note = "note: If `terraform_data.a` should go away with `terraform_data.x`, give it the same `count`. It's"
+    note = "note: To destroy `terraform_data.a` while `terraform_data.x` is off, give both the same `count`. It's"
     assert (note in splat_ls("check").out) is has_note
     splat_ls("fix --unsafe")
     assert "count" not in splat_ls.read("main.tf")

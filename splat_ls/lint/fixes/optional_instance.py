@@ -1,16 +1,18 @@
 """Fixes that read the instance of an optional block `x`, such as one with `count = var.on ? 1 : 0`.
 
 They repair both `x.id`, which lacks its index, and an `x[0].id` that fails while `x` is off.
-Each fix keeps the value while `x` is on. Only the author knows what a reader should get while `x` is off.
-So no automatic fix leaves a gap in a string, a null in a list, or a null in a block that still exists.
+Only the author knows what a reader should get while `x` is off. So each fix has a label from `off_labels.py`.
+A fix that gives null or an empty list is only automatic where `absent_values.py` allows that.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from enum import IntEnum, auto
 from itertools import islice
-from typing import Final
+from operator import itemgetter
+from typing import Final, TypeAlias
 
 from splat_ls.base.record import replace
 from splat_ls.base.span import Span, TextEdit
@@ -28,18 +30,19 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import keeps_comments
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Tristate, Value
-from splat_ls.lint.fixes.fix import Caveat, Fix, as_unsafe, guess
+from splat_ls.lint.fixes.absent_values import Absent, is_harmless
+from splat_ls.lint.fixes.fix import Caveat, Fix, WhileOff, as_unsafe, guess
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
+from splat_ls.lint.fixes.off_labels import fails_in_any_plan, is_caught, is_off, labeled, labeled_index, may_be_guarded
 from splat_ls.lint.fixes.replace import replace_node, with_replaced, without_brackets
 from splat_ls.lint.heuristics.key_order import is_used_by_position
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.block_scope import repetition_of
-from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.required_version import lacks_one_function
-from splat_ls.terraform.module.values import instance_value, instances_of
+from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import final_uses, is_opaque, picks_part
+from splat_ls.terraform.semantic.readers import direct_uses, is_opaque
 from splat_ls.terraform.semantic.references import BlockReference, block_reference, trigger_reference
 
 _MAX_OPTIONAL_ITEMS: Final = 40
@@ -50,31 +53,50 @@ The limit leaves room for one item in each region of a cloud.
 """
 
 
+class _Rank(IntEnum):
+    """The order of the candidates."""
+
+    INDEX_IN_TRY = auto()  # Only a failure makes `try` use its fallback.
+    WITHOUT_BRACKETS = auto()
+    GUARDED_INDEX = auto()
+    WORKS_WHILE_OFF = auto()
+    INDEX = auto()
+    DOUBTFUL = auto()  # The fix may change the value while `x` is on, or gives a null that few authors want.
+    FAILING_INDEX = auto()
+
+
+_Ranked: TypeAlias = tuple[_Rank, Fix | None]
+
+
 def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     """Yields the candidates for `x.id` or `x[0].id`, best first."""
     context = reference.context
-    if not reference.lacks_index:
-        yield _without_brackets(reference)
-        yield from _fixes_for_off(reference)
-        return
-
-    index = _with_index(reference)
-    is_failing = index is not None and Caveat.FAILS_WHEN_OFF in index.warnings
-    if context.enclosing_try and not is_failing:
-        yield as_unsafe(index)  # Only a failure makes `try` use its fallback.
-    yield _without_brackets(reference)
-    if _may_be_guarded(context) and not is_failing:
-        yield as_unsafe(index)
-    # Always offer the index, because the caller's next candidate would turn one value into a list.
-    for fix in filter(None, _fixes_for_off(reference)):
-        if Caveat.OPTIONAL in fix.warnings and not is_failing:
-            yield index  # An index comes before a doubtful null, because few authors want that null.
+    candidates = [(_Rank.WITHOUT_BRACKETS, _without_brackets(reference)), *_fixes_for_off(reference)]
+    if reference.lacks_index:
+        # Always offer the index, because the caller's next candidate would turn one value into a list.
+        candidates.append(_with_index(reference))
+    for _, fix in sorted(candidates, key=itemgetter(0)):
         yield fix
-    yield index
-    if index and _is_off(context.module, reference.block):
-        yield replace(index, needs_validation=False)  # No index passes validation if the `count` is always 0.
-    if template_uses(context):
-        yield guess(replace_node(context, _as_splat(reference)), "if the template takes a list")
+    if reference.lacks_index and template_uses(context):
+        yield guess(
+            _labeled(replace_node(context, _as_splat(reference)), WhileOff.EMPTY, reference),
+            "if the template takes a list",
+        )
+
+
+def unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
+    """Demotes `fix` to a guess if the fixed expression becomes an argument of a resource or data source.
+
+    The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
+    Every argument counts as possibly required, because the provider tables don't say which ones are.
+    The exceptions are `terraform_data`, which has no required arguments, and code that the plan doesn't reach.
+    """
+    for use in direct_uses(replaced):
+        block = use.placed.blocks[0]
+        has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
+        if has_provider and use.consumer is None and use.in_plan.guard.reach is not Tristate.NO:
+            return guess(fix, remark="")
+    return fix
 
 
 def index_edits(attribute: AttributeContext, block: Declaration) -> Iterator[TextEdit]:
@@ -103,72 +125,52 @@ def _element(reference: BlockReference) -> Value:
     return apply_steps(instance_value(context.module, reference.block), steps, context.scope)
 
 
-def _with_index(reference: BlockReference) -> Fix | None:
-    """Returns the fix that writes `x[0].id`, with a warning if that code surely fails in any environment."""
+def _labeled(fix: Fix | None, label: WhileOff, reference: BlockReference) -> Fix | None:
+    return labeled(fix, label, reference.context, reference.block)
+
+
+def _with_index(reference: BlockReference) -> _Ranked:
+    """Returns the fix that writes `x[0].id`. It's automatic if something may keep it from failing."""
     context = reference.context
+    block = reference.block
     fix = replace_node(context, f"{reference.block_code}[0]{reference.steps_code()}")
-    if fix is None:
-        return None
-    # Nothing catches the last argument of `try`, as in `try(var.id, x[0].id)`.
-    call = context.enclosing_try
-    is_caught = call is not None and (call.name == "can" or context.argument_and_fallback is not None)
-    if not is_caught and any(_fails_in(plan, reference) for plan in context.module.all_plans):
-        fix = fix.with_warnings([Caveat.FAILS_WHEN_OFF])
-    return replace(fix, is_validated_in_plan=not _is_off(context.module.in_plan, reference.block))
+    fix = labeled_index(fix, context, block)
+    fix = fix and replace(fix, is_validated_in_plan=not is_off(context.module.in_plan, block))
+    if is_caught(context):
+        return _Rank.INDEX_IN_TRY, as_unsafe(fix)
+    if is_off(context.module, block):
+        # No index passes validation if the `count` is always 0.
+        return _Rank.FAILING_INDEX, fix and replace(fix, needs_validation=False)
+    if fails_in_any_plan(context, block):
+        return _Rank.FAILING_INDEX, fix
+    if may_be_guarded(context):
+        return _Rank.INDEX_IN_TRY if context.enclosing_try else _Rank.GUARDED_INDEX, as_unsafe(fix)
+    return _Rank.INDEX, fix
 
 
-def _is_off(module: Module, block: Declaration) -> bool:
-    return instances_of(module, block).length == 0
-
-
-def _fails_in(plan: Module, reference: BlockReference) -> bool:
-    if not _is_off(plan, reference.block):
-        return False
-    in_plan = AttributeContext(plan, reference.context.placed).context_of(reference.node)
-    return in_plan.guard.reach is Tristate.YES
-
-
-def _may_be_guarded(context: NodeContext) -> bool:
-    """Returns whether a `count`, a `for_each` or a condition may keep a node from being evaluated.
-
-    For example, `var.cached ? x[0].id : ""` may be right, although nothing shows that `var.cached` turns `x` on.
-    A test counts too, because a test chooses its own variables.
-    """
-    return context.placed.blocks[0].type == "run" or any(guard.condition for guard in context.guard)
-
-
-def _fixes_for_off(reference: BlockReference) -> Iterable[Fix | None]:
+def _fixes_for_off(reference: BlockReference) -> Iterable[_Ranked]:
     """Returns the candidates that also work while the block is off."""
     context = reference.context
     if is_on(context, reference.block):
         return []
     if isinstance(context.consumer, Tuple):
-        return [_with_gap_warning(_as_optional_item(reference, context.consumer), context)]
+        fix = _as_optional_item(reference, context.consumer)
+        label = WhileOff.EMPTY if context.outer.parent.consuming_function == "flatten" else WhileOff.OMITTED
+        return [(_Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
     if context.consuming_function == "concat" or context.consuming_loop or context.is_dynamic_for_each:
-        return [_or_empty(reference)]
+        return _or_empty(reference)
     if _takes_null(context):
         return _as_one(reference)
-    return [_or_null(reference)]
+    return _or_null(reference)
 
 
 def _without_brackets(reference: BlockReference) -> Fix | None:
     """Returns the fix that writes `[x.id]` as `x[*].id`."""
     context = reference.context
-    return _automatic(_with_gap_warning(without_brackets(context, _as_splat(reference)), context))
-
-
-def _with_gap_warning(fix: Fix | None, item: NodeContext) -> Fix | None:
-    """Adds "if it's optional" if a list's item ends in a string, because `fix` then leaves a gap in that string.
-
-    For example, `join("/", ["users", x.name, "keys"])` would give "users/keys".
-    """
-    if fix and any(use.consuming_function == "join" for use in final_uses(item)):
-        return fix.with_warnings([Caveat.OPTIONAL])
+    fix = _labeled(without_brackets(context, _as_splat(reference)), WhileOff.EMPTY, reference)
+    if fix and is_harmless(Absent.EMPTY, context.outer.parent, reference.block):
+        return as_unsafe(fix)
     return fix
-
-
-def _automatic(fix: Fix | None) -> Fix | None:
-    return fix if fix and Caveat.OPTIONAL in fix.warnings else as_unsafe(fix)
 
 
 def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
@@ -205,29 +207,42 @@ def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
     return _repair(reference, whole, f"concat({arguments})")
 
 
-def _or_empty(reference: BlockReference) -> Fix | None:
-    """Returns the fix that writes a collection as `length(x) > 0 ? x[0].names : []`."""
+def _or_empty(reference: BlockReference) -> Iterator[_Ranked]:
+    """Yields the fix that writes a collection as `length(x) > 0 ? x[0].names : []`."""
     context = reference.context
     element = _element(reference)
     if not element.is_collection and context.consuming_function != "concat":
-        return None  # The value may be a list or a map, and the wrong empty value would fail.
+        return  # The value may be a list or a map, and the wrong empty value would fail.
     # Skip members of different types, because a conditional converts all members to one type.
     # For example, `true ? ["web", 80] : []` has the string `"80"`.
     members = element.type.members or ()
     if any(member != members[0] for member in members):
-        return None
+        return
     fix = _behind_condition(reference, context, otherwise="{}" if element.is_map else "[]")
-    # The conditional turns a tuple into a list, and `concat` only gives a list if all of its arguments are lists.
+    fix = _labeled(fix, WhileOff.EMPTY, reference)
+    if fix and _may_convert(element, context):
+        yield _Rank.DOUBTFUL, fix.with_warnings([Caveat.CONVERTS])
+    else:
+        yield _Rank.WORKS_WHILE_OFF, fix
+
+
+def _may_convert(collection: Value, use: NodeContext) -> bool:
+    """Returns whether `use` may notice that a conditional turns a tuple into a list, or an object into a map."""
+    if collection.type.kind in (Kind.LIST, Kind.SET, Kind.MAP):
+        return False
+    # Members of unknown types may be converted. For example, `{ host = "cache", port = 6379 }` gets the port "6379".
+    if not collection.each.type.is_exact:
+        return True
+    # A loop only sees the members, but `concat` gives a list if all of its arguments are lists.
     # For example, that replaces a resource with `triggers_replace = concat(module.x.names, var.names)`.
-    if fix and isinstance(call := context.consumer, Call) and element.type.kind is Kind.TUPLE:
-        others = [context.value(argument) for argument in call.arguments if argument is not context.outer.node]
-        if not any(other.type.kind is Kind.TUPLE for other in others):
-            return replace(fix, remark="may change the result of `concat`")
-    return fix
+    if not isinstance(call := use.consumer, Call):
+        return False
+    others = [use.value(argument) for argument in call.arguments if argument is not use.outer.node]
+    return not any(other.type.kind is Kind.TUPLE for other in others)
 
 
-def _or_null(reference: BlockReference) -> Fix | None:
-    """Returns the fix that writes `"id-${x.id}"` as `length(x) > 0 ? "id-${x[0].id}" : null`.
+def _or_null(reference: BlockReference) -> Iterator[_Ranked]:
+    """Yields the fix that writes `"id-${x.id}"` as `length(x) > 0 ? "id-${x[0].id}" : null`.
 
     The condition only goes around strings and calls with one argument, because other code has parts to lose.
     For example, `merge(x.tags, var.tags)` would lose `var.tags`.
@@ -236,11 +251,11 @@ def _or_null(reference: BlockReference) -> Fix | None:
     while _is_built_from_one_value(whole):
         whole = whole.parent.outer
     if not _takes_null(whole) or isinstance(whole.consumer, Call | Conditional | Binary):
-        return None
-    fix = _behind_condition(reference, whole, otherwise="null")
-    fix = _with_null_warning(fix, whole, reference.block)
+        return
+    fix = _labeled(_behind_condition(reference, whole, otherwise="null"), WhileOff.NULL, reference)
+    rank = _Rank.WORKS_WHILE_OFF if is_harmless(Absent.NULL, whole, reference.block) else _Rank.DOUBTFUL
     # Keep this fix out of the message for `x[0].id`, because the message then says which block has no instance.
-    return fix if reference.lacks_index else guess(fix, remark="")
+    yield rank, fix if reference.lacks_index else guess(fix, remark="")
 
 
 def _is_built_from_one_value(part: NodeContext) -> bool:
@@ -261,45 +276,29 @@ def _behind_condition(reference: BlockReference, whole: NodeContext, otherwise: 
     return _repair(reference, whole, f"length({reference.block_code}) > 0 ? {indexed} : {otherwise}")
 
 
-def _as_one(reference: BlockReference) -> Iterator[Fix | None]:
+def _as_one(reference: BlockReference) -> Iterator[_Ranked]:
     """Yields the fix that writes `one(x[*].id)`, and its older form for a module that can't use `one`."""
     context = reference.context
-    fix = _repair(reference, context, f"one({_as_splat(reference)})")
-    fix = _with_null_warning(fix, context, reference.block)
+    fixes = [_repair(reference, context, f"one({_as_splat(reference)})")]
+    rank = _Rank.WORKS_WHILE_OFF if is_harmless(Absent.NULL, context, reference.block) else _Rank.DOUBTFUL
     # In code that works, `one` is only automatic for a string, number or bool.
     # The reason is that one sensitive part makes the whole result of `one` sensitive.
     # For example, an output may show the `host` of `x[0].login`, but not that of `one(x[*].login)`.
-    if fix and not reference.lacks_index and not _element(reference).is_primitive:
-        yield fix.with_warnings([Caveat.SENSITIVE])
-    else:
-        yield _automatic(fix)
+    if fixes[0] and not reference.lacks_index and not _element(reference).is_primitive:
+        fixes[0] = fixes[0].with_warnings([Caveat.SENSITIVE])
+    elif rank is _Rank.WORKS_WHILE_OFF:
+        fixes[0] = as_unsafe(fixes[0])
     if lacks_one_function(context.module):
         indexed = f"{reference.block_code}[0]{reference.steps_code(skip=_key_length(reference))}"
-        yield _with_null_warning(_repair(reference, context, f"try({indexed}, null)"), context, reference.block)
+        fixes.append(_repair(reference, context, f"try({indexed}, null)"))
+    may_be_required = rank is _Rank.DOUBTFUL and not reference.lacks_index
+    for fix in fixes:
+        yield rank, _labeled(unless_required(fix, context) if may_be_required else fix, WhileOff.NULL, reference)
 
 
 def _repair(reference: BlockReference, whole: NodeContext, code: str) -> Fix | None:
     """Returns the fix that replaces `whole`, which is `reference` or a node around `reference`."""
     return replace_node(whole, code, is_equivalent=not reference.lacks_index)
-
-
-def _with_null_warning(fix: Fix | None, null: NodeContext, block: Declaration) -> Fix | None:
-    """Adds "if it's optional", unless the null that `fix` writes at the node `null` only ends in outputs.
-
-    A reader that's off together with `block` never gets that null, so such a reader needs no warning.
-    """
-
-    def keeps_null(use: NodeContext) -> bool:
-        is_whole = use.contains(null) or not picks_part(use)
-        # A test turns null into an answer that may be wrong. For example, `one(x[*].id) != ""` is then true.
-        is_tested = isinstance(use.consumer, Binary) or use.consuming_function == "contains"
-        return is_whole and not is_tested and _takes_null(use) and not is_opaque(use)
-
-    for use in final_uses(null, passes_on=keeps_null):
-        is_output = use.consumer is None and use.placed.blocks[-1].type == "output" and keeps_null(use)
-        if not is_output and not is_on(use, block):
-            return fix and fix.with_warnings([Caveat.OPTIONAL])
-    return fix
 
 
 def _takes_null(use: NodeContext) -> bool:

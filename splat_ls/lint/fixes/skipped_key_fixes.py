@@ -13,11 +13,12 @@ from splat_ls.hcl.syntax.nodes import FullSplatStep, LegacySplatStep, Tuple, has
 from splat_ls.hcl.value.failure import FailureKind
 from splat_ls.hcl.value.value import Value
 from splat_ls.lint.failures.failure_site import FailureSite
-from splat_ls.lint.fixes.fix import Fix, alternative, as_unsafe, for_update, guess, manual
+from splat_ls.lint.fixes.fix import Fix, WhileOff, alternative, as_unsafe, for_update, guess, manual
 from splat_ls.lint.fixes.flat_list import flat_list_fixes
 from splat_ls.lint.fixes.indexes import with_keys, with_moved_index
 from splat_ls.lint.fixes.keep_order import Members, list_fixes, members_of
 from splat_ls.lint.fixes.nulls import template_uses
+from splat_ls.lint.fixes.off_labels import labeled, labeled_index
 from splat_ls.lint.fixes.one_element import first_element, likely_element, own_element
 from splat_ls.lint.fixes.optional_instance import optional_instance_fixes
 from splat_ls.lint.fixes.replace import replace_node, without_brackets
@@ -30,7 +31,7 @@ from splat_ls.lint.heuristics.switches import is_switch
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.module.values import instances_of
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.readers import final_uses, is_opaque
+from splat_ls.terraform.semantic.readers import final_uses, is_opaque, takes_collection
 from splat_ls.terraform.semantic.references import block_reference, trigger_reference
 from splat_ls.terraform.semantic.skipped_key import SkippedKey
 
@@ -76,7 +77,27 @@ def skipped_key_fixes(skipped: SkippedKey, block: Declaration | None) -> Iterato
     elif skipped.context.consuming_function == "length":
         # The author has to choose, because `length(x.ips)` may count the instances, or one instance's addresses.
         fixes = map(manual, fixes)
-    return with_moved_index(skipped, fixes)
+    fixes = with_moved_index(skipped, fixes)
+    if block and is_switch(skipped.context.module, block):
+        return (_with_label(fix, skipped, block) for fix in filter(None, fixes))
+    return fixes
+
+
+def _with_label(fix: Fix, skipped: SkippedKey, block: Declaration) -> Fix | None:
+    """Labels a candidate that an optional `block` shares with all others. Such a candidate adds an index or a star."""
+    context = skipped.context
+    if fix.while_off:
+        return fix
+    before, splat, _ = fix.replacement.partition(f"{skipped.collection_code}[*]")
+    if not splat:
+        return labeled_index(fix, context, block)
+    if before.startswith("one("):
+        return labeled(fix, WhileOff.NULL, context, block)
+    # A bare splat only keeps the shape in brackets, in `flatten`, or if one instance can't give the expected list.
+    # For example, `join(",", x[*].id)` still gets strings, but `length(x[*].names)` no longer counts the names.
+    fills_list = takes_collection(context) and _element(skipped, end=None).is_primitive
+    keeps_shape = fills_list or context.is_alone_in_brackets or context.consuming_function == "flatten"
+    return labeled(fix, WhileOff.EMPTY if before or keeps_shape else WhileOff.LIST, context, block)
 
 
 def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:
@@ -112,7 +133,8 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
     elif (ends_in_splat or expects_flat_list) and _element(skipped, end).is_sequence:
         # One element has a list too, so the list of all elements' lists is only a guess.
         # For example, `length(x[0].ips)` counts addresses, but `length(x[*].ips)` counts instances.
-        for_all = [guess(fix, "all instances" if block else "all elements") for fix in for_all]
+        remark = "all instances" if block else "all elements"
+        for_all = [guess(fix, "" if is_optional else remark) for fix in for_all]
     elif context.consuming_function == "one" or (not may_read_list and (ends_in_splat or is_counted)):
         # The code expects a list, so `x[*].id` is probably meant.
         # The fix is manual, because an attribute of unknown type can be a list too.
@@ -156,7 +178,7 @@ def _with_less_evidence(
         # For example, `merge(local.stages.tags, …)` means the tags of one stage, but would plan with those of all.
         for_all = [guess(fix, fix.remark or "all elements") for fix in filter(None, for_all)]
     elif block and is_switch(context.module, block) and _takes_one_element(skipped):
-        for_all = [guess(fix, "all instances") for fix in for_all]  # A list would change the value while `x` is on.
+        for_all = [guess(fix, remark="") for fix in for_all]  # A list would change the value while `x` is on.
     yield from for_all
     yield from flat_list_fixes(skipped, _as_list(skipped, block))
     if _has_count(block):

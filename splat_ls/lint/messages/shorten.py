@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import product
 from typing import Final
 
 from splat_ls.base.span import Span, TextEdit, apply_edits
@@ -16,13 +17,19 @@ _MIN_PART: Final = 8
 _MIN_NEW_CODE: Final = 80
 """This much new code is shown even if a message has less room, because the reader can't see that code elsewhere."""
 
+_ROOM_FOR_NAME: Final = 12
+"""Code may exceed its width by this much to keep a block's name. A title then still has at most 120 characters."""
 
-def shortened(new: str, old: str, width: int) -> str:
+
+def shortened(new: str, old: str, width: int, address: str = "") -> str:
     """Returns the code `new`, which replaces `old`, in about `width` characters.
 
     The parts that `old` has too become `…`, longest first, because the reader has them on the screen.
     For example, the repair of `aws_subnet.private[*].id` becomes `values(…)[*].id`.
     New parts only follow if that isn't enough.
+
+    The block at `address` goes last, because a label such as "null while off" is about that block.
+    If the whole address doesn't fit, its last name may: `one(….private[*].id)`.
     """
     if len(new) <= width:
         return new
@@ -30,17 +37,29 @@ def shortened(new: str, old: str, width: int) -> str:
     parts = [span for span in _cuttable_parts(new) if _MIN_PART <= span.end - span.start < len(new)]
     parts.sort(key=lambda span: span.end - span.start, reverse=True)
     old_parts = [span for span in parts if new[span.start : span.end] in unchanged]
+    if address and address in new:
+        end = new.index(address) + len(address)
+        names = Span(end - len(address), end), Span(new.rindex(".", 0, end) + 1, end)
+        for name, spans in product(names, (old_parts, parts)):
+            code = _without_parts(new, [([span for span in spans if not span.touches(name)], width)])
+            if len(code) <= width + _ROOM_FOR_NAME:
+                return code
     limit = max(width, _MIN_NEW_CODE)
+    return truncated(_without_parts(new, [(old_parts, width), (parts, limit)]), limit)
+
+
+def _without_parts(new: str, rounds: Iterable[tuple[list[Span], int]]) -> str:
+    """Replaces parts of `new` with `…`. Each of the `rounds` has some parts, and the width at which to stop."""
     cuts: list[TextEdit] = []
     length = len(new)
-    for spans, room in ((old_parts, width), (parts, limit)):
+    for spans, room in rounds:
         for span in spans:
             if length > room and not any(cut.span.touches(span) for cut in cuts):
                 # Keep the brackets of an expanded list, because `merge([…]...)` is easier to read than `merge(…...)`.
                 mark = "[…]" if new[span.start] == "[" and new.startswith("...", span.end) else "…"
                 cuts.append(TextEdit(span, mark))
                 length -= span.end - span.start - len(mark)
-    return truncated(re.sub("…(, …)+", "…", apply_edits(new, sorted(cuts))), limit)
+    return re.sub("…(, …)+", "…", apply_edits(new, sorted(cuts)))
 
 
 def truncated(code: str, width: int) -> str:

@@ -11,24 +11,22 @@ from splat_ls.hcl.syntax.nodes import (
     AttributeStep,
     Call,
     Conditional,
-    For,
     IndexStep,
     ObjectItem,
-    TemplateFor,
     Traversal,
     Tuple,
     key_name,
     mentions,
     step_name,
 )
-from splat_ls.hcl.value.type import MAPS, SEQUENCES
+from splat_ls.hcl.value.type import SEQUENCES
 from splat_ls.lint.failures.failure_site import failure_sites, failures_at
 from splat_ls.runner.fix_validation.trial import changes_shape
 from splat_ls.terraform.index.declaration import Repetition
 from splat_ls.terraform.module.expected_type import expectation
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import iterations
-from splat_ls.terraform.semantic.readers import final_uses, is_opaque, parameter_for
+from splat_ls.terraform.semantic.readers import final_uses, is_opaque, parameter_for, takes_collection
 from splat_ls.terraform.semantic.references import block_reference
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import evaluated_splats, plain_splat, splats
@@ -53,7 +51,7 @@ def guesses_shape(before: NodeContext, after: NodeContext) -> bool:
     """
     if not isinstance(before.node, Traversal) or not changes_shape(before, after):
         return False
-    return not all(_takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
+    return not all(takes_collection(use) for use in final_uses(after, passes_on=_is_one_of_results))
 
 
 def _passes_list_for_one_value(before: NodeContext, after: NodeContext) -> bool:
@@ -100,7 +98,7 @@ def _may_lack_key(before: NodeContext, after: NodeContext) -> bool:
     """Returns whether a fix reads all instances of a block, where a single instance would fit as well."""
     # If one instance gives a list too, a use that needs a list doesn't show that all instances are meant.
     uses = final_uses(after, passes_on=_is_one_of_results)
-    if _one_instance_gives_list(before, after) and any(map(_takes_collection, uses)):
+    if _one_instance_gives_list(before, after) and any(map(takes_collection, uses)):
         return True
 
     bracketed = None
@@ -183,18 +181,3 @@ def _passes_unknown_as_list(before: NodeContext, after: NodeContext) -> bool:
         return False
     parameter = parameter_for(after)
     return parameter is not None and bool(parameter.type.kinds & SEQUENCES)
-
-
-def _takes_collection(use: NodeContext) -> bool:
-    match use.consumer:
-        case For() | TemplateFor():
-            return use.consuming_loop is not None
-        case Traversal() | Call(expand=True):
-            return True
-        case Call():
-            # The parameter has to require a collection, as in `join`. `jsonencode` accepts anything.
-            parameter = parameter_for(use)
-            return parameter is not None and bool(parameter.type.kinds & (SEQUENCES | MAPS))
-        case None:
-            return bool(expectation(use.module, use.placed).type.kinds & (SEQUENCES | MAPS))
-    return False

@@ -31,7 +31,7 @@ from splat_ls.terraform.semantic.readers import (
     final_uses,
     is_kept_by_consumer,
     is_opaque,
-    readers,
+    uses_across_calls,
 )
 from splat_ls.terraform.semantic.references import block_reference, whole_block
 from splat_ls.terraform.semantic.splats import evaluated_splats
@@ -157,16 +157,10 @@ def _fails_for_nothing(context: NodeContext) -> bool:
 
 def _reaches_resource(context: NodeContext) -> bool:
     """Returns whether a null or empty value ends up in an argument of a resource, also in a called module."""
-    for use in final_uses(context, passes_on=_passes_nothing_on):
+    for use in uses_across_calls(context, passes_on=_passes_nothing_on):
         is_argument = use.consumer is None and use.placed.blocks[0].type in REPEATED_BLOCKS
-        if not is_argument or use.guard.reach is Tristate.NO:
-            continue
-        if use.is_for_each:
-            continue  # An empty `for_each` just creates nothing.
-        called = use.attribute.called
-        if called is None:
-            return True
-        if any(_reaches_resource(reader) for reader in readers(called, use.attribute.child_variable)):
+        # Skip a `for_each`, because an empty one just creates nothing.
+        if is_argument and not use.is_for_each and use.guard.reach is not Tristate.NO:
             return True
     return False
 

@@ -21,6 +21,8 @@ from splat_ls.hcl.syntax.nodes import (
     Variable,
     step_name,
 )
+from splat_ls.hcl.value.type import MAPS, SEQUENCES
+from splat_ls.hcl.value.value import Tristate
 from splat_ls.terraform.index.declaration import Repetition, called_name, owner_address
 from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.expected_type import expectation
@@ -216,6 +218,17 @@ def final_uses(context: NodeContext, passes_on: Callable[[NodeContext], bool] | 
             waiting += readers(use.module, address)
 
 
+def uses_across_calls(context: NodeContext, passes_on: Callable[[NodeContext], bool]) -> Iterator[NodeContext]:
+    """Like `final_uses`, but follows the argument of a module call to its uses in the called module."""
+    for use in final_uses(context, passes_on):
+        called = None if use.consumer or repetition_of(use.placed) else use.attribute.called
+        if called is None:
+            yield use
+        elif use.guard.reach is not Tristate.NO:
+            for reader in readers(called, use.attribute.child_variable):
+                yield from uses_across_calls(reader, passes_on)
+
+
 def picks_part(reader: NodeContext) -> bool:
     """Returns whether a node is a reference with more steps after its address."""
     node = reader.unwrapped.node
@@ -253,6 +266,22 @@ def parameter_for(argument: NodeContext) -> Parameter | None:
         return None
     parameters = known.parameters_for(len(call.arguments))
     return parameters[call.arguments.index(argument.outer.node)] if parameters else None
+
+
+def takes_collection(use: NodeContext) -> bool:
+    """Returns whether the code around a node requires a list, set or map."""
+    match use.consumer:
+        case For() | TemplateFor():
+            return use.consuming_loop is not None
+        case Traversal() | Call(expand=True):
+            return True
+        case Call():
+            # The parameter has to require a collection, as in `join`. `jsonencode` accepts anything.
+            parameter = parameter_for(use)
+            return parameter is not None and bool(parameter.type.kinds & (SEQUENCES | MAPS))
+        case None:
+            return bool(expectation(use.module, use.placed).type.kinds & (SEQUENCES | MAPS))
+    return False
 
 
 def is_opaque(use: NodeContext) -> bool:

@@ -4,7 +4,7 @@ import pytest
 
 from splat_ls.base.span import apply_edits
 from splat_ls.ide.update_references import broken_references
-from tests.support.findings import findings_of
+from tests.support.findings import files_of, findings_of
 from tests.support.modules import module_of
 from tests.support.optional_blocks import RESOURCE, SWITCH, applied, files_with, menu
 
@@ -15,6 +15,9 @@ OTHER_SWITCH = 'resource "terraform_data" "a" {\n  count = var.other ? 1 : 0\n  
 KEYED = 'resource "terraform_data" "a" {\n  for_each = toset(["a"])\n  input = %s\n}\n'
 DYNAMIC = 'resource "other_thing" "a" {\n  dynamic "rule" {\n    for_each = %s\n    content {}\n  }\n}\n'
 LOCAL = "locals {\n  a = %s\n}\n"
+CALL = 'module "a" {\n  source = "./list"\n  ids    = %s\n}\n'
+CHILD_OUTPUT = '#- list/main.tf\nvariable "ids" { type = list(string) }\n' + OUTPUT
+ENABLED = RESOURCE.replace(SWITCH, "lifecycle { enabled = var.on }")
 OFF_IN_DEV = "#- envs/dev.tfvars\non = false\n#- envs/prod.tfvars\non = true\n"
 OFF_IN_TEST = OFF_IN_DEV.replace("dev", "test")
 
@@ -23,8 +26,8 @@ def short(text):
     return text.replace("terraform_data.x", "X")
 
 
-def titles(text):
-    return [short(action.title) for action in menu(files_with(text)) if action.title.startswith("Use")]
+def titles(text, source=RESOURCE):
+    return [short(action.title) for action in menu(files_with(text, source)) if action.title.startswith("Use")]
 
 
 @pytest.mark.parametrize(
@@ -40,7 +43,13 @@ def titles(text):
         (OUTPUT, "X.id", "one(X[*].id)"),
         (OUTPUT, "{ id = X.id }", "{ id = one(X[*].id) }"),
         (OUTPUT, "[X.id]", "X[*].id"),
+        (OUTPUT, 'concat([X.id], ["vpn"])', 'concat(X[*].id, ["vpn"])'),
+        (OUTPUT, 'formatlist("%s:6379", [X.id])', 'formatlist("%s:6379", X[*].id)'),
+        (OUTPUT, "merge({ a = 1 }, { id = X.id })", "merge({ a = 1 }, { id = one(X[*].id) })"),
         (LOCAL + OUTPUT % "local.a", "X.id", "one(X[*].id)"),
+        (LOCAL + OUTPUT % "length(local.a)", "[X.id]", "X[*].id"),
+        (LOCAL + SAME_SWITCH % 'join(",", local.a)', "[X.id]", "X[*].id"),
+        (CALL + CHILD_OUTPUT % "var.ids", "[X.id]", "X[*].id"),
         # The author has to decide what these get while `X` is off.
         (SINGLE, "X.id", None),
         (SINGLE, "{ id = X.id }", None),
@@ -52,6 +61,13 @@ def titles(text):
         (OUTPUT, 'X.id != ""', None),
         (OUTPUT, 'contains(["a"], X.id)', None),
         (OUTPUT, '"a/${join(",", [X.id])}/b"', None),
+        (OUTPUT, 'join(",", formatlist("%s:6379", [X.id]))', None),
+        (OUTPUT, 'join(",", [for id in [X.id] : upper(id)])', None),
+        (OUTPUT, '"%{for id in [X.id]}${id}%{endfor}"', None),
+        (CALL + CHILD_OUTPUT % 'join(",", var.ids)', "[X.id]", None),
+        (LOCAL + OUTPUT % 'try(local.a, "none")', "X.id", None),
+        (LOCAL + OUTPUT % 'try(local.a, { id = "none" })', "tomap({ id = X.id })", None),
+        (LOCAL + OUTPUT % "local.a[0]", 'concat([X.id], ["vpn"])', None),
         (LOCAL + OUTPUT % '[local.a, "vpn"]', "X.id", None),
         (LOCAL + OUTPUT % '"id-${local.a}"', "X.id", None),
         (LOCAL + OUTPUT % "local.a.names", "X.input", None),
@@ -60,7 +76,7 @@ def titles(text):
 )
 def test_bulk_edits(splat_ls, reader, old, new):
     files = files_with(reader % old)
-    expected = reader % (new or old)
+    expected = files_of(reader % (new or old))["main.tf"]
     update = broken_references(module_of(files), "terraform_data.x", tests={})
     assert short(apply_edits(files["main.tf"], update.edits.get("main.tf", ()))) == expected
     splat_ls.write(files)
@@ -150,29 +166,135 @@ def test_no_fix_writes_null_where_it_would_fail_or_lose_other_values(reader):
     assert not [title for title in offered if "null" in title or "one(" in title or "concat(" in title]
 
 
-def test_no_fix_nests_a_list_or_hides_that_it_changes_the_value():
-    assert titles(OUTPUT % '["a", X.id]') == ['Use `concat(["a"], X[*].id)` for the whole list', "Use `X[0].id`"]
-    assert titles(SINGLE % "X.id")[2:] == ["Use `X[*].id` (all instances)"]
-    assert not [title for title in titles(OUTPUT % "can(X.id)") if "null" in title]
+FAILS = "Use `X[0].id` (fails while off)"
+MAY_FAIL = "Use `X[0].id` (may fail while off)"
+NULL = "Use `one(X[*].id)` (null while off)"
+LIST = "Use `X[*].id` (a list)"
 
 
-def test_an_item_of_a_joined_list_gets_the_index_first():
-    index, without_item = titles(OUTPUT % 'join("/", ["a", X.id])')
-    assert index == "Use `X[0].id`"
-    assert without_item.endswith("(if it's optional)")
+@pytest.mark.parametrize(
+    ("reader", "expected"),
+    [
+        (OUTPUT % "X.id", [NULL, FAILS, LIST]),
+        (SINGLE % "X.id", [FAILS, NULL, LIST]),
+        (SINGLE % "X.id" + OFF_IN_DEV, [NULL, FAILS, LIST]),
+        (SINGLE % "X.id" + OFF_IN_TEST, [NULL, FAILS, LIST]),
+        (OTHER_SWITCH % "X.id", [MAY_FAIL, NULL, LIST]),
+        (OTHER_SWITCH % "X.id" + OFF_IN_DEV, [NULL, FAILS, LIST]),
+        (OUTPUT % 'var.other ? X.id : ""', [MAY_FAIL, NULL]),
+        (OUTPUT % "[X.id]", ["Use `X[*].id` without the brackets (empty while off)", FAILS]),
+        (OUTPUT % 'flatten([X.id, ["a"]])', ["Use `X[*].id` (empty while off)", FAILS]),
+        (OUTPUT % 'join(",", X.id)', ["Use `X[*].id` (empty while off)"]),
+        (OUTPUT % '["a", X.id]', ['Use `concat(["a"], X[*].id)` for the whole list (omitted while off)', FAILS]),
+        (
+            SINGLE % '"-${X.id}"',
+            [FAILS, 'Use `length(X) > 0 ? "-${…[0].id}" : null` for the whole string (null while off)'],
+        ),
+        (SINGLE % '["id-${X.id}"]' + OFF_IN_DEV, [FAILS]),
+        (OUTPUT % "X[0].id" + OFF_IN_DEV, [NULL]),
+        (OUTPUT % "upper(X.id[0])", [FAILS]),
+        (OUTPUT % "upper(X[*].id)", [FAILS]),
+        # These readers never see `X` off, or `try` catches the index.
+        (OUTPUT % 'var.on ? X.id : ""', ["Use `X[0].id`"]),
+        (SAME_SWITCH % '"-${X.id}"', ["Use `X[0].id`", "Use `X[count.index].id`"]),
+        (OUTPUT % 'try("-${X.id}", "")', ["Use `X[0].id`"]),
+    ],
+)
+def test_each_fix_says_what_it_does_while_the_block_is_off(reader, expected):
+    assert titles(reader)[: len(expected)] == expected
 
 
-@pytest.mark.parametrize(("other", "has_warning"), [('["a"]', False), ('tolist(["a"])', True)])
-def test_the_condition_warns_if_concat_may_give_a_list_instead_of_a_tuple(other, has_warning):
-    first = titles(SINGLE % f"concat(X.input.names, {other})")[0]
-    assert first.endswith("(may change the result of `concat`)") is has_warning
+@pytest.mark.parametrize("reader", [OUTPUT % "X.id", OUTPUT % "[X.id]", OUTPUT % '["a", X.id]', SINGLE % '"-${X.id}"'])
+@pytest.mark.parametrize("count", ["count = 1", "count = true ? 1 : 0"])
+def test_a_block_that_is_never_off_needs_no_label(reader, count):
+    offered = titles(reader, RESOURCE.replace(SWITCH, count))
+    assert offered[0] == "Use `X[0].id`"
+    assert not [title for title in offered if "while off" in title]
+
+
+@pytest.mark.parametrize(
+    ("reader", "expected", "updated"),
+    [
+        (OUTPUT % "X[0].id", [NULL, "Use `X.id` (fails while off)"], "one(X[*].id)"),
+        (OUTPUT % "[X[0].id]", ["Use `X.id` (fails while off)", NULL], "[X.id]"),
+        (SINGLE % "X[0].id", ["Use `X.id` (fails while off)", NULL], "X.id"),
+        (SINGLE % "X[0].id" + "#- terraform.tfvars\non = false\n", [NULL], "X[0].id"),
+        (OUTPUT % 'try(X[0].id, "")', ["Use `X.id`"], 'try(X.id, "")'),
+    ],
+)
+def test_a_block_with_enabled(reader, expected, updated):
+    assert titles(reader, ENABLED) == expected
+    files = files_with(reader, ENABLED)
+    update = broken_references(module_of(files), "terraform_data.x", tests={})
+    assert f" = {updated}\n" in short(apply_edits(files["main.tf"], update.edits.get("main.tf", ())))
+
+
+def test_one_for_a_splat_has_its_label_and_stays_automatic(splat_ls):
+    splat_ls.write(files_with(CALL.replace("ids ", "zone").replace("list", "child") % "X[*].id"))
+    splat_ls.write({"child/main.tf": 'variable "zone" { type = string }\n'})
+    assert f"help: {NULL}" in short(splat_ls("check").out)
+    splat_ls("fix --unsafe")
+    assert "= one(X[*].id)" in short(splat_ls.read("main.tf"))
+
+
+def test_a_grouped_finding_has_the_label_of_the_code_that_it_shows():
+    uses = OUTPUT % "X[0].id" + (OUTPUT % "[X[0].id]").replace('"a"', '"b"')
+    ((_, finding),) = findings_of(files_with(uses + "#- terraform.tfvars\non = false\n"))
+    assert short(finding.fixes[0].title) == "Use `one(X[*].id)` (fixes 2 uses; null while off)"
+
+
+def test_a_label_is_no_reason_to_distrust_an_override(splat_ls):
+    override = '#- override.tf\nresource "terraform_data" "x" {\n  count = var.other ? 1 : 0\n}\n'
+    splat_ls.write(files_with(OTHER_SWITCH % "X.id" + override))
+    splat_ls("fix --unsafe")
+    assert short(splat_ls.read("main.tf")) == OTHER_SWITCH % "X[0].id"
+
+
+def test_can_gets_no_null():
+    assert not [title for title in titles(OUTPUT % "can(X.id)") if ": null" in title]
+
+
+def test_coalesce_gets_no_condition_with_null():
+    assert titles(OUTPUT % 'coalesce("-${X.id}", "none")') == [FAILS]
+
+
+def test_a_run_block_may_guard_the_index(splat_ls):
+    test = 'run "a" {\n  assert {\n    condition     = "-${%s}" != ""\n    error_message = "No."\n  }\n}\n'
+    splat_ls.write({**files_with(""), "a.tftest.hcl": test % "terraform_data.x.id"})
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("a.tftest.hcl") == test % "terraform_data.x[0].id"
+
+
+@pytest.mark.parametrize(
+    ("value", "use", "may_convert"),
+    [
+        ('["a", "b"]', "[for name in X.input : name]", False),
+        ('["a", "b"]', 'concat(X.input, ["a"])', False),
+        ('tolist(["a", "b"])', 'concat(X.input, tolist(["a"]))', False),
+        ('["a", "b"]', 'concat(X.input, tolist(["a"]))', True),
+        ("var.any", 'concat(X.input, ["a"])', True),
+        ("merge({ port = 6379 }, var.any)", "{ for k, v in X.input : k => v }", True),
+        ("[for item in var.any : item]", "[for item in X.input : item]", True),
+    ],
+)
+def test_a_condition_that_may_convert_a_collection_says_so_and_follows_the_index(value, use, may_convert):
+    source = f'variable "any" {{}}\nresource "terraform_data" "x" {{\n  {SWITCH}\n  input = {value}\n}}\n'
+    first, second, *_ = titles(SINGLE % use, source)
+    assert (second if may_convert else first).startswith("Use `length(X) > 0")
+    assert second.endswith("(empty while off; may change types)") is may_convert
+
+
+def test_a_condition_that_may_convert_still_beats_an_index_that_surely_fails():
+    first, second, *_ = titles(SINGLE % 'concat(X.input.names, tolist(["a"]))' + OFF_IN_DEV)
+    assert first.endswith("(empty while off; may change types)")
+    assert second == "Use `X[0].input.names` (fails while off)"
 
 
 @pytest.mark.parametrize("use", ['contains(X.input.names, "a")', "length(X.input.names)", '["a-${X.id}"]'])
 def test_the_index_comes_first_even_if_the_block_is_always_off(splat_ls, use):
     files = files_with(SINGLE % use, RESOURCE.replace(SWITCH, "count = 0"))
     first = next(action.title for action in menu(files) if "length(t" not in action.title)
-    assert first.endswith("(fails while that block is off)")
+    assert first.endswith("(fails while off)")
     splat_ls.write(files)
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == files["main.tf"]
@@ -184,32 +306,15 @@ def test_length_of_an_unknown_type_keeps_counting_the_attribute():
     assert fixes[0].startswith("Use `module.x[0].names`")
 
 
-def test_null_needs_no_warning_if_its_readers_are_off_too():
-    assert titles(LOCAL % "X.id" + SAME_SWITCH % "local.a")[0] == "Use `one(X[*].id)`"
+def test_null_comes_first_if_its_readers_are_off_too():
+    assert titles(LOCAL % "X.id" + SAME_SWITCH % "local.a")[0] == NULL
 
 
 def test_no_condition_converts_mixed_members():
     source = f'resource "terraform_data" "x" {{\n  {SWITCH}\n  input = ["web", 80]\n}}\n'
     offered = menu(files_with(OUTPUT % "[for item in X.input : item]", source))
     assert [action.title for action in offered if "length" in action.title] == []
-    assert offered[0].title == "Use `terraform_data.x[0].input`"
-
-
-def test_null_comes_second_in_an_argument_and_has_a_warning():
-    assert titles(SINGLE % "X.id")[:2] == ["Use `X[0].id`", "Use `one(X[*].id)` (if it's optional)"]
-    index, condition = titles(SINGLE % '"id-${X.id}"')
-    assert index == "Use `X[0].id`"
-    assert condition.endswith(": null` for the whole string (if it's optional)")
-
-
-@pytest.mark.parametrize("environments", [OFF_IN_DEV, OFF_IN_TEST])
-def test_the_index_stays_in_the_menu_if_it_fails_in_any_environment(environments):
-    offered = titles(SINGLE % '["id-${X.id}"]' + environments)
-    assert offered == ["Use `X[0].id` (fails while that block is off)"]
-    assert titles(SINGLE % "X.id" + environments)[:2] == [
-        "Use `one(X[*].id)` (if it's optional)",
-        "Use `X[0].id` (fails while that block is off)",
-    ]
+    assert offered[0].title == "Use `terraform_data.x[0].input` (fails while off)"
 
 
 def test_a_failing_index_keeps_its_reason_if_null_is_the_only_way_out():

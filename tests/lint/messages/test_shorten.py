@@ -50,3 +50,19 @@ def test_a_new_object_keeps_its_keys():
     assert finding.full_message.endswith(
         "use `{ public_a = …, public_b = …, public_c = …, private_a = …, private_b = …, …` (changes the keys)"
     )
+
+
+@pytest.mark.parametrize(
+    ("address", "shown"),
+    [
+        ("aws_cloudwatch_log_group.redis", "aws_cloudwatch_log_group.redis"),
+        ("aws_s3_bucket_server_side_encryption_configuration.artifact_bucket", "….artifact_bucket"),
+    ],
+)
+def test_the_name_of_an_optional_block_is_cut_last(address, shown):
+    kind, name = address.split(".")
+    source = f'variable "on" {{ default = true }}\nresource "{kind}" "{name}" {{ count = var.on ? 1 : 0 }}\n'
+    (finding,) = check(source + f'output "a" {{ value = "arn:aws:logs:eu-west-1:123456789012:${{{address}.id}}:*" }}')
+    title = finding.fixes[0].title
+    assert title.startswith(f"Use `length({shown}) > 0 ? ")
+    assert len(title) <= 120

@@ -60,7 +60,9 @@ def test_the_engine_fails_for_that_reason(tmp_path, code, words):
 
 def test_advice_takes_the_place_of_the_detail(splat_ls):
     splat_ls.write({"main.tf": MODULE + output("terraform_data.nat[0].id")})
-    assert f"{CONDITION}: use `one(terraform_data.nat[*].id)`\n" in splat_ls("check --format concise").out
+    assert (
+        f"{CONDITION}: use `one(terraform_data.nat[*].id)` (null while off)\n" in splat_ls("check --format concise").out
+    )
     assert f"{CONDITION}\n" in splat_ls("check").out
 
 
@@ -68,7 +70,7 @@ def test_each_underline_has_its_own_message(tmp_path):
     uses = 'locals {\n  a = terraform_data.nat[0].id\n  b = "id-${terraform_data.nat[0].id}"\n}\n'
     file = Editor(tmp_path).open("main.tf", MODULE + uses)
     messages = [finding["message"] for finding in file.findings]
-    assert messages == [f"{CONDITION}: use `one(terraform_data.nat[*].id)`", NO_INSTANCES]
+    assert messages == [f"{CONDITION}: use `one(terraform_data.nat[*].id)` (null while off)", NO_INSTANCES]
 
 
 def test_a_switch_that_is_on_by_default():

@@ -230,7 +230,7 @@ resource "terraform_data" "a" {
 #> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
 #> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
-#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (a list; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -290,11 +290,11 @@ resource "terraform_data" "a" {
   triggers_replace = module.m[count.index].subnets
   input            = module.m.subnets[count.index]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> manual: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
-#> manual: Use `module.m[count.index].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `module.m[count.index].subnets` (may need a `moved` block)
-#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
+#> manual: Use `module.m[0].subnets[count.index]` (may fail while off; may need a `moved` block)
+#> manual: Use `one(module.m[*].subnets[count.index])` (null while off; may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets[count.index]` (may fail while off; may need a `moved` block)
+#> manual: Use `module.m[count.index].subnets` (may fail while off; may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (a list; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -353,9 +353,9 @@ resource "terraform_data" "a" {
 #>               ^^^^^^^^^^^^^^^^^^^ hint fails-when-off: Fails when `var.on` is false: `module.m` has no instances
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
-#> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
-#> manual: Use `one(module.m[*].subnets[count.index])` (if it's optional; may need a `moved` block)
-#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
+#> update: Use `module.m[0].subnets[count.index]` (may fail while off; may need a `moved` block)
+#> manual: Use `one(module.m[*].subnets[count.index])` (null while off; may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (a list; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -369,7 +369,7 @@ resource "terraform_data" "a" {
   input = module.m.subnets[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> update: Use `module.m[0].subnets[count.index]` (may need a `moved` block)
-#> guess: Use `module.m[*].subnets[count.index]` (all instances; may need a `moved` block)
+#> guess: Use `module.m[*].subnets[count.index]` (a list; may need a `moved` block)
 }
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
@@ -400,7 +400,7 @@ module "m" {
 output "a" { value = module.m.subnets[0] }
 #>                   ^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.m` uses `count`, so it needs an index
 #> update: Use `module.m[0].subnets[0]` (may need a `moved` block)
-#> update: Use `module.m[*].subnets[0]` (may need a `moved` block)
+#> update: Use `module.m[*].subnets[0]` (a list; may need a `moved` block)
 #- m/main.tf
 output "subnets" { value = ["a", "b"] }
 
@@ -436,7 +436,7 @@ output "a" { value = var.on ? other_thing.maybe.id[0] : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
 #> manual: Use `other_thing.maybe[0].id`
 #> unsafe: Use `other_thing.maybe[0].id[0]`
-#> manual: Use `other_thing.maybe[*].id[0]`
+#> manual: Use `other_thing.maybe[*].id[0]` (a list)
 
 output "a" { value = other_thing.two.id[var.size] }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.two` uses `count`, so it needs an index
@@ -451,7 +451,7 @@ resource "terraform_data" "a" {
   input = other_thing.shuffle.result[count.index]
 #>        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.shuffle` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.shuffle[0].result[count.index]`
-#> guess: Use `other_thing.shuffle[*].result[count.index]` (all instances)
+#> guess: Use `other_thing.shuffle[*].result[count.index]` (a list)
 }
 
 resource "terraform_data" "a" {
@@ -480,5 +480,5 @@ resource "other_thing" "maybe" { count = var.on ? 1 : 0 }
 output "a" { value = var.on ? other_thing.maybe.zone[1] : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `other_thing.maybe` uses `count`, so it needs an index
 #> unsafe: Use `other_thing.maybe[0].zone[1]`
-#> manual: Use `other_thing.maybe[*].zone[1]`
+#> manual: Use `other_thing.maybe[*].zone[1]` (a list)
 #> guess: Use `other_thing.maybe[1].zone` (moves the index)

@@ -611,7 +611,7 @@ module "child" {
   for_each = var.zones
   v        = terraform_data.off.id
 #>           ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.off[0].id`
+#> unsafe: Use `terraform_data.off[0].id` (may fail while off)
 }
 #- child/main.tf
 variable "v" { type = string }

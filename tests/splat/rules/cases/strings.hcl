@@ -145,24 +145,24 @@ resource "terraform_data" "this" {
 ### An output of an optional block is advised one string or null
 output "a" { value = "arn:aws:s3:::${terraform_data.off[*].id}" }
 #>                                   ^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> manual: Use `one(formatlist("arn:aws:s3:::%s", terraform_data.off[*].id))` for the whole string
+#> manual: Use `one(formatlist("arn:aws:s3:::%s", terraform_data.off[*].id))` for the whole string (null while off)
 #> manual: Use `join(", ", terraform_data.off[*].id)`
 #> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
 #> guess: Use `formatlist("arn:aws:s3:::%s", terraform_data.off[*].id)` (one string for each)
 
 output "a" { value = "http://${terraform_data.maybe[*].id}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `one(formatlist("http://%s/", terraform_data.maybe[*].id))` for the whole string
+#> unsafe: Use `terraform_data.maybe[0].id` (fails while off)
+#> unsafe: Use `one(terraform_data.maybe[*].id)` (null while off)
+#> manual: Use `one(formatlist("http://%s/", terraform_data.maybe[*].id))` for the whole string (null while off)
 #> guess: Use `join(", ", terraform_data.maybe[*].id)` (one string for all)
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
 
 output "a" { value = "http://${terraform_data.off.id[*]}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
-#> manual: Use `one(formatlist("http://%s/", terraform_data.off[*].id))` for the whole string
-#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all)
-#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON)
+#> manual: Use `one(formatlist("http://%s/", terraform_data.off[*].id))` for the whole string (a list)
+#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all; a list)
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON; a list)
 
 output "a" { value = "http://${var.null_object[*].name}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
@@ -277,8 +277,8 @@ output "a" { value = "http://${terraform_data.three[*].id}/${terraform_data.mayb
 #> guess: Use `jsonencode(terraform_data.three[*].id)` (as JSON)
 #> guess: Use `formatlist("http://%s/%s", …, terraform_data.maybe[*].id)` (one string for each)
 #>                                                           ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `terraform_data.maybe[0].id` (fails while off)
+#> unsafe: Use `one(terraform_data.maybe[*].id)` (null while off)
 #> guess: Use `join(", ", terraform_data.maybe[*].id)` (one string for all)
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
 #> guess: Use `formatlist("http://%s/%s", …, terraform_data.maybe[*].id)` (one string for each)

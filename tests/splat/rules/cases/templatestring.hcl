@@ -9,10 +9,10 @@ locals {
 #>                   ^^^^^^^^^^^^^^^^ warning map-splat: `var.sites` is a map, not a list
   d = templatestring(terraform_data.maybe.id, {})
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> manual: Use `terraform_data.maybe[0].id`
+#> manual: Use `terraform_data.maybe[0].id` (fails while off)
   e = templatestring(terraform_data.maybe[*].id, {})
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `templatestring` takes a string, not a list
-#> unsafe: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `terraform_data.maybe[0].id` (fails while off)
 #> guess: Use `[for o in terraform_data.maybe : templatestring(o.id, {})]` (for each element)
 }
 

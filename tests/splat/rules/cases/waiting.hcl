@@ -101,13 +101,13 @@ module "net" {
 locals {
   a = upper(module.net[*].id)
 #>          ^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `one(module.net[*].id)`
-#> manual: Use `module.net[0].id` (only waits for that output)
+#> unsafe: Use `one(module.net[*].id)` (null while off)
+#> manual: Use `module.net[0].id` (fails while off; only waits for that output)
 #> manual: Use `[for o in module.net : upper(o.id)]` for the whole call
   b = try(upper(module.net[*].id), "none")
 #>              ^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> manual: Use `module.net[0].id` (only waits for that output)
-#> update: Use `one(module.net[*].id)`
+#> update: Use `one(module.net[*].id)` (null while off)
 #> manual: Use `[for o in module.net : upper(o.id)]` for the whole call (skips the fallback)
 }
 #- net/main.tf

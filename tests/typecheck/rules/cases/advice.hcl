@@ -79,22 +79,22 @@ resource "aws_instance" "this" { vpc_security_group_ids = try(local.settings["gr
 ### Null fails if a provider requires the argument
 resource "aws_iam_role_policy_attachment" "this" { policy_arn = terraform_data.off[0].id }
 #>                                                              ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
-#> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
+#> guess: Use `one(terraform_data.off[*].id)` (null while off)
 
 resource "aws_iam_role_policy_attachment" "this" { policy_arn = element(terraform_data.off[*].id, 0) }
 #>                                                                      ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off[*].id` is empty
-#> guess: Use `one(terraform_data.off[*].id)` (if it's optional)
-#> guess: Use `try(element(terraform_data.off[*].id, 0), null)` (if it's optional)
+#> guess: Use `one(terraform_data.off[*].id)` (null while off)
+#> guess: Use `try(element(terraform_data.off[*].id, 0), null)` (null while off)
 
 resource "terraform_data" "this" { input = terraform_data.off[0].id }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one(terraform_data.off[*].id)` (if it's optional)
+#> manual: Use `one(terraform_data.off[*].id)` (null while off)
 
 ### Nothing catches the last argument of `try`
 resource "terraform_data" "other" { count = var.off ? 1 : 0 }
 locals { a = try(terraform_data.off[0].id, terraform_data.other[0].id) }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `one(terraform_data.other[*].id)`
+#> manual: Use `one(terraform_data.other[*].id)` (null while off)
 
 locals { a = try(terraform_data.maybe[0].id, terraform_data.off[0].id) }
 

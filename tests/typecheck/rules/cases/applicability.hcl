@@ -17,7 +17,7 @@ output "a" { value = try(terraform_data.three.id, []) }
 locals { a = can(terraform_data.one.id) }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> guess: Use `terraform_data.one[*].id` (all instances)
+#> guess: Use `terraform_data.one[*].id` (a list)
 
 locals { a = try(terraform_data.site[*], []) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^ warning map-splat: `terraform_data.site` is a map, so `[*]` wraps it in a one-element list
@@ -28,7 +28,7 @@ locals { a = try(terraform_data.site[*], []) }
 locals { a = can(terraform_data.one.input) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].input`
-#> guess: Use `terraform_data.one[*].input` (all instances)
+#> guess: Use `terraform_data.one[*].input` (a list)
 
 locals { a = try(var.hosts.name, {}) }
 #>               ^^^^^^^^^^^^^^ warning missing-splat: `var.hosts` is a list, so it has no `name` (the fallback always wins)
@@ -75,7 +75,7 @@ data "other_thing" "all" { count = 1 }
 locals { a = join(",", data.other_thing.all.names) }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `data.other_thing.all` uses `count`, so it needs an index
 #> manual: Use `data.other_thing.all[0].names`
-#> unsafe: Use `data.other_thing.all[*].names`
+#> unsafe: Use `data.other_thing.all[*].names` (a list)
 
 data "other_thing" "all" { count = 1 }
 locals { a = upper(data.other_thing.all.name) }
@@ -106,7 +106,7 @@ resource "aws_instance" "this" {
 
 locals { id = terraform_data.off[0].id }
 #>            ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one(terraform_data.off[*].id)`
+#> unsafe: Use `one(terraform_data.off[*].id)` (null while off)
 resource "aws_instance" "this" {
   count = var.off ? 1 : 0
   ami   = local.id
@@ -124,7 +124,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
 #>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([terraform_data.user[*].id], terraform_data.off[*].id)` for the whole list
+#> manual: Use `concat([terraform_data.user[*].id], terraform_data.off[*].id)` for the whole list (omitted while off)
 
 ### One element of a `for_each` gets another shape
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.id }, b = { id = "b" } } }
@@ -135,7 +135,7 @@ resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.i
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.one.id }, b = { id = "b" } } }
 #>                                                         ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> manual: Use `terraform_data.one[*].id`
+#> manual: Use `terraform_data.one[*].id` (a list)
 
 resource "terraform_data" "this" {
   for_each = { for name in var.names : name => { ids = terraform_data.three.id } }
@@ -224,7 +224,7 @@ locals {
   id    = terraform_data.maybe[*].id
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> manual: Use `one(terraform_data.maybe[*].id)` in `local.id`
+#> manual: Use `one(terraform_data.maybe[*].id)` in `local.id` (null while off)
 #> manual: Use `[for o in local.id : upper(o)]` for the whole call
   size  = length(local.id)
 }
@@ -251,7 +251,7 @@ locals {
   id    = terraform_data.maybe[*].id
   upper = upper(local.id)
 #>              ^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> update: Use `one(terraform_data.maybe[*].id)` in `local.id`
+#> update: Use `one(terraform_data.maybe[*].id)` in `local.id` (null while off)
 #> manual: Use `[for o in local.id : upper(o)]` for the whole call
 }
 resource "terraform_data" "this" { input = local.id }
@@ -306,8 +306,8 @@ resource "aws_instance" "this" {
 resource "aws_instance" "maybe" { count = var.on ? 1 : 0 }
 locals { a = [for name in var.names : aws_instance.maybe.tags] }
 #>                                    ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `aws_instance.maybe` uses `count`, so it needs an index
-#> manual: Use `aws_instance.maybe[0].tags`
-#> update: Use `aws_instance.maybe[*].tags`
+#> manual: Use `aws_instance.maybe[0].tags` (fails while off)
+#> update: Use `aws_instance.maybe[*].tags` (a list)
 
 ### In a loop, a key may be missing unless the use clearly takes a list
 locals { a = [for name in var.names : keys(terraform_data.site.id)] }
@@ -349,7 +349,7 @@ resource "other_thing" "this" { ids = [for id in terraform_data.three.id : id] }
 ### A switch that's off would give a resource null
 resource "aws_instance" "this" { ami = terraform_data.off[*].id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `ami` takes a string, not a list
-#> manual: Use `one(terraform_data.off[*].id)`
+#> manual: Use `one(terraform_data.off[*].id)` (null while off)
 
 ### Counting a block's instances doesn't sort them
 locals { a = upper(element([for team in var.teams : [length(terraform_data.site)]], 0)) }
@@ -394,15 +394,15 @@ resource "terraform_data" "this" {
 ### A fix mustn't rely on a condition that may not hold
 locals { a = var.name != "" ? terraform_data.enabled[0].id : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
-#> update: Use `one(terraform_data.enabled[*].id)`
-#> unsafe: Use `terraform_data.enabled.id`
+#> update: Use `one(terraform_data.enabled[*].id)` (null while off)
+#> unsafe: Use `terraform_data.enabled.id` (may fail while off)
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = var.name != "" ? terraform_data.dark[0].id : null }
 #>                            ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.dark` is a single resource, so it takes no index
-#> update: Use `one(terraform_data.dark[*].id)`
+#> update: Use `one(terraform_data.dark[*].id)` (null while off)
 
 ### A short list is checked whole, since an index may pick another item
 locals { a = upper([var.hosts[*].nmae, var.name][1]) }
@@ -512,15 +512,15 @@ resource "aws_instance" "web" {
   count           = var.size
   security_groups = [terraform_data.role.id]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> update: Use `terraform_data.role[*].id` without the brackets
-#> unsafe: Use `terraform_data.role[0].id`
+#> update: Use `terraform_data.role[*].id` without the brackets (empty while off)
+#> unsafe: Use `terraform_data.role[0].id` (may fail while off)
 }
 resource "aws_instance" "this" { ami = terraform_data.role.id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> manual: Use `terraform_data.role[0].id`
-#> manual: Use `one(terraform_data.role[*].id)` (if it's optional)
+#> manual: Use `terraform_data.role[0].id` (fails while off)
+#> manual: Use `one(terraform_data.role[*].id)` (null while off)
 output "role" { value = terraform_data.role.id }
 #>                      ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> unsafe: Use `one(terraform_data.role[*].id)`
-#> manual: Use `terraform_data.role[0].id`
-#> update: Use `terraform_data.role[*].id`
+#> unsafe: Use `one(terraform_data.role[*].id)` (null while off)
+#> manual: Use `terraform_data.role[0].id` (fails while off)
+#> update: Use `terraform_data.role[*].id` (a list)

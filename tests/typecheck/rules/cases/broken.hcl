@@ -46,8 +46,8 @@ locals { loop = !local.loop }
 resource "terraform_data" "few" { count = local.loop ? 1 : 0 }
 resource "aws_instance" "this" { ami = terraform_data.few.id }
 #>                                     ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> manual: Use `terraform_data.few[0].id`
-#> manual: Use `one(terraform_data.few[*].id)` (if it's optional)
+#> manual: Use `terraform_data.few[0].id` (fails while off)
+#> manual: Use `one(terraform_data.few[*].id)` (null while off)
 
 locals { loop = [local.loop] }
 resource "terraform_data" "few" { for_each = local.loop }
@@ -93,19 +93,19 @@ locals {
   a = local.first ? terraform_data.few.id : null
 #>                  ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `terraform_data.few[*].id`
+#> unsafe: Use `terraform_data.few[*].id` (a list)
   b = local.second ? terraform_data.few.id : null
 #>                   ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `one(terraform_data.few[*].id)`
-#> unsafe: Use `terraform_data.few[*].id`
+#> unsafe: Use `terraform_data.few[0].id` (may fail while off)
+#> unsafe: Use `one(terraform_data.few[*].id)` (null while off)
+#> unsafe: Use `terraform_data.few[*].id` (a list)
 }
 
 ### Too many arguments
 locals { a = upper(terraform_data.off[0].id, 1) }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: `upper` takes 1 argument, not 2
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one(terraform_data.off[*].id)`
+#> manual: Use `one(terraform_data.off[*].id)` (null while off)
 
 ### An index that isn't a whole number
 locals { a = [terraform_data.three[1.5].id, terraform_data.three[-1.5].id] }

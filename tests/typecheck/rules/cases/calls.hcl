@@ -3,7 +3,7 @@ module "child" {
   source = "./child"
   ids    = terraform_data.off[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `try(terraform_data.this[0].id, null)`
+#> There, use `try(terraform_data.this[0].id, null)` (null while off)
 }
 #- child/main.tf
 variable "ids" { type = list(string) }
@@ -14,7 +14,7 @@ module "child" {
   source = "./child"
   a      = false
 #>         ^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `concat([var.b], terraform_data.this[*].id)` for the whole list
+#> There, use `concat([var.b], terraform_data.this[*].id)` for the whole list (omitted while off)
   b      = false
 }
 #- child/main.tf
@@ -39,7 +39,7 @@ module "child" {
   source = "./child"
   n      = 0
 #>         ^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `one(terraform_data.this[*].id)`
+#> There, use `one(terraform_data.this[*].id)` (null while off)
 }
 #- child/main.tf
 variable "n" { default = 1 }
@@ -102,7 +102,7 @@ module "child" {
   source = "./child"
   ids    = terraform_data.one[*].id
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `one(terraform_data.this[*].id)`
+#> There, use `one(terraform_data.this[*].id)` (null while off)
 }
 #- child/main.tf
 variable "ids" { type = list(string) }
@@ -131,7 +131,7 @@ module "child" {
   source = "./child"
   pool   = { ids = terraform_data.three[*].id, label = "" }
 #>         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: `pool["label"]` makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `one(terraform_data.this[*].id)`
+#> There, use `one(terraform_data.this[*].id)` (null while off)
 }
 #- child/main.tf
 variable "pool" {}
@@ -414,7 +414,7 @@ module "child" {
   source = "./child"
   on     = false
 #>         ^^^^^ warning fails-by-default: This makes the module's `check` fail: `terraform_data.this` is empty
-#> There, use `one(terraform_data.this[*].id)` (if it's optional)
+#> There, use `one(terraform_data.this[*].id)` (null while off)
 }
 #- child/main.tf
 variable "on" { default = true }
@@ -647,7 +647,7 @@ module "child" {
 resource "terraform_data" "this" { count = module.child.size }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With the arguments of the module, `terraform_data.this` is empty
-#> manual: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)` (null while off)
 #- child/main.tf
 variable "on" {}
 output "size" { value = var.on ? 1 : 0 }

@@ -111,7 +111,7 @@ locals {
   id = terraform_data.maybe[*].id
   a  = try(upper(local.id), "")
 #>               ^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
-#> update: Use `one(terraform_data.maybe[*].id)` in `local.id`
+#> update: Use `one(terraform_data.maybe[*].id)` in `local.id` (null while off)
 #> manual: Use `[for o in local.id : upper(o)]` for the whole call
   b  = try(lower(local.id), "")
 }
@@ -247,7 +247,7 @@ locals {
   address = terraform_data.maybe[*].id
   a       = upper(local.address)
 #>                ^^^^^^^^^^^^^ error type-mismatch: `upper` takes a string, not a list
-#> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.address`
+#> unsafe: Use `one(terraform_data.maybe[*].id)` in `local.address` (null while off)
 #> manual: Use `[for o in local.address : upper(o)]` for the whole call
   b       = lower(local.address)
 }

@@ -31,7 +31,7 @@ locals { a = [for pool in var.pools : pool.name] }
 resource "terraform_data" "few" { count = length(var.names) }
 locals { a = terraform_data.few[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.names` is empty
-#> manual: Use `try(terraform_data.few[0].id, null)`
+#> manual: Use `try(terraform_data.few[0].id, null)` (null while off)
 #- terraform.tfvars
 names = []
 
@@ -39,23 +39,23 @@ variable "dark" { default = false }
 resource "terraform_data" "dark" { count = var.dark ? 1 : 0 }
 locals { a = { a = terraform_data.off[0].id, b = terraform_data.dark[0].id } }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one(terraform_data.off[*].id)`
+#> unsafe: Use `one(terraform_data.off[*].id)` (null while off)
 #>                                               ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.dark` is false
-#> unsafe: Use `one(terraform_data.dark[*].id)`
+#> unsafe: Use `one(terraform_data.dark[*].id)` (null while off)
 
 variable "pick" { default = true }
 resource "terraform_data" "none" { count = 0 }
 locals { a = var.pick ? element(terraform_data.none[*].id, 0) : "" }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.pick` is true: `terraform_data.none[*].id` is empty
-#> manual: Use `one(terraform_data.none[*].id)` for the whole call
-#> manual: Use `try(element(terraform_data.none[*].id, 0), null)` for the whole call
+#> manual: Use `one(terraform_data.none[*].id)` for the whole call (null while off)
+#> manual: Use `try(element(terraform_data.none[*].id, 0), null)` for the whole call (null while off)
 
 resource "terraform_data" "dark" {
   lifecycle { enabled = var.off }
 }
 locals { a = terraform_data.dark.id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> unsafe: Use `one(terraform_data.dark[*].id)`
+#> unsafe: Use `one(terraform_data.dark[*].id)` (null while off)
 
 resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 : 1 }
 #>                                         ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `one(terraform_data.off)` is null
@@ -64,16 +64,16 @@ resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 
 variable "extra" { default = [] }
 locals { a = [var.extra, terraform_data.off[0].id] }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([var.extra], terraform_data.off[*].id)` for the whole list
+#> manual: Use `concat([var.extra], terraform_data.off[*].id)` for the whole list (omitted while off)
 
 module "remote" { source = "example/remote/any" }
 locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([module.remote.id, module.missing.id], terraform_data.off[*].id)` for the whole list
+#> manual: Use `concat([module.remote.id, …], terraform_data.off[*].id)` for the whole list (omitted while off)
 
 locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([pair[0]], terraform_data.off[*].id)` for the whole list
+#> manual: Use `concat([pair[0]], terraform_data.off[*].id)` for the whole list (omitted while off)
 
 ### Fixes for an instance that doesn't exist by default
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
@@ -83,11 +83,11 @@ locals { a = [terraform_data.few[0].id] }
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
 locals { a = element(terraform_data.few[*].id, 0) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(terraform_data.few[*].id, 0), null)` for the whole call
+#> manual: Use `try(element(terraform_data.few[*].id, 0), null)` for the whole call (null while off)
 
 locals { a = element(terraform_data.off[*].id, 1) }
 #>                   ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(element(terraform_data.off[*].id, 1), null)` for the whole call
+#> manual: Use `try(element(terraform_data.off[*].id, 1), null)` for the whole call (null while off)
 
 locals { a = format("id-%s", terraform_data.off[0].id) }
 #>                           ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false: `terraform_data.off` has no instances
@@ -150,7 +150,7 @@ variable "n" {
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.n` is 0
-#> manual: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)` (null while off)
 #- terraform.tfvars
 n = 0
 
@@ -162,7 +162,7 @@ variable "n" {
 resource "terraform_data" "this" { count = var.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: With terraform.tfvars, this fails because `var.n` is 0
-#> manual: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)` (null while off)
 #- terraform.tfvars
 n = null
 
@@ -236,4 +236,4 @@ locals { n = var.off ? 1 : try(0, local.n) }
 resource "terraform_data" "this" { count = local.n }
 locals { a = terraform_data.this[0].id }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `try(terraform_data.this[0].id, null)`
+#> manual: Use `try(terraform_data.this[0].id, null)` (null while off)

@@ -146,13 +146,13 @@ resource "aws_instance" "this" { ami = terraform_data.few.id }
 
 locals { a = "id-${terraform_data.maybe.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> manual: Use `length(terraform_data.maybe) > 0 ? "id-${terraform_data.maybe[0].id}" : null` for the whole string
-#> manual: Use `terraform_data.maybe[0].id`
+#> manual: Use `length(terraform_data.maybe) > 0 ? "id-${…[0].id}" : null` for the whole string (null while off)
+#> manual: Use `terraform_data.maybe[0].id` (fails while off)
 
 locals { a = "id-${terraform_data.maybe[*].id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
+#> unsafe: Use `terraform_data.maybe[0].id` (fails while off)
+#> unsafe: Use `one(terraform_data.maybe[*].id)` (null while off)
 #> manual: Use `join(", ", terraform_data.maybe[*].id)`
 #> guess: Use `jsonencode(terraform_data.maybe[*].id)` (as JSON)
 #> guess: Use `formatlist("id-%s", terraform_data.maybe[*].id)` (one string for each)
@@ -160,7 +160,7 @@ locals { a = "id-${terraform_data.maybe[*].id}" }
 locals { a = try(upper(terraform_data.maybe[*].id), "") }
 #>                     ^^^^^^^^^^^^^^^^^^^^^^^^^^ warning type-mismatch: `upper` takes a string, not a list (the fallback always wins)
 #> update: Use `terraform_data.maybe[0].id`
-#> update: Use `one(terraform_data.maybe[*].id)`
+#> update: Use `one(terraform_data.maybe[*].id)` (null while off)
 #> manual: Use `[for o in terraform_data.maybe : upper(o.id)]` for the whole call (skips the fallback)
 
 ### All instances
@@ -187,8 +187,8 @@ locals { a = terraform_data.named.*[0] }
 ### A block with `enabled`
 locals { a = terraform_data.enabled[0] }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
-#> update: Use `one(terraform_data.enabled[*])`
-#> unsafe: Use `terraform_data.enabled`
+#> update: Use `one(terraform_data.enabled[*])` (null while off)
+#> unsafe: Use `terraform_data.enabled` (null while off)
 
 locals { a = var.on ? terraform_data.enabled[0].id : null }
 #>                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.enabled` is a single resource, so it takes no index
@@ -401,7 +401,7 @@ resource "terraform_data" "few" { count = var.name == "" || var.on ? 0 : 1 }
 locals { a = var.name != "" && !var.on ? terraform_data.few.id : null }
 #>                                       ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.few[0].id`
-#> unsafe: Use `terraform_data.few[*].id`
+#> unsafe: Use `terraform_data.few[*].id` (a list)
 
 ### Terraform 0.11 took a bool as `count`
 variable "create" { default = true }
@@ -409,14 +409,14 @@ resource "terraform_data" "few" { count = "${var.create}" }
 #>                                           ^^^^^^^^^^ warning type-mismatch: With the default of `var.create`, `count` takes a number, not a bool
 locals { a = "id-${terraform_data.few.id}" }
 #>                 ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.few` uses `count`, so it needs an index
-#> manual: Use `length(terraform_data.few) > 0 ? "id-${terraform_data.few[0].id}" : null` for the whole string
-#> manual: Use `terraform_data.few[0].id`
+#> manual: Use `length(terraform_data.few) > 0 ? "id-${…[0].id}" : null` for the whole string (null while off)
+#> manual: Use `terraform_data.few[0].id` (fails while off)
 
 ### Only `join("", …)` of a switch is the old idiom for one instance
 locals { a = coalesce("", terraform_data.maybe.id) }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `terraform_data.maybe[0].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)` (null while off)
+#> manual: Use `terraform_data.maybe[0].id` (fails while off)
 
 resource "terraform_data" "this" {
   count = 2
@@ -601,7 +601,7 @@ module "child" {
 locals { a = module.child.count }
 #>           ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` uses `count`, so it needs an index
 #> update: Use `module.child[0].count` (may need a `moved` block)
-#> update: Use `module.child[*].count` (may need a `moved` block)
+#> update: Use `module.child[*].count` (a list; may need a `moved` block)
 #- child/main.tf
 output "count" { value = 3 }
 

@@ -219,7 +219,7 @@ locals { a = max(var.ports, 1) }
 ### A switch in a conditional
 locals { a = var.name == "" ? terraform_data.maybe[*].id : "none" }
 #>           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error type-mismatch: One result is a list, the other a string
-#> unsafe: Use `one(terraform_data.maybe[*].id)` instead of `terraform_data.maybe[*].id`
+#> unsafe: Use `one(terraform_data.maybe[*].id)` instead of `terraform_data.maybe[*].id` (null while off)
 #> guess: Use `terraform_data.maybe[0].id` (only the first)
 #> guess: Use `var.name == "" ? terraform_data.maybe[*].id : ["none"]` (both as lists)
 

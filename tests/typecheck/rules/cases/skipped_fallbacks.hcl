@@ -13,8 +13,8 @@ locals { a = try(terraform_data.site.id, var.names) }
 locals { a = [for name in var.names : try(terraform_data.maybe.id, name)] }
 #>                                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)` (if it's optional; skips the fallback)
-#> manual: Use `terraform_data.maybe[*].id` (skips the fallback)
+#> manual: Use `one(terraform_data.maybe[*].id)` (null while off; skips the fallback)
+#> manual: Use `terraform_data.maybe[*].id` (a list; skips the fallback)
 
 ### A fix that needs a second one
 locals { a = upper(try(terraform_data.site[*].id, var.names)) }
@@ -25,7 +25,7 @@ locals { a = upper(try(terraform_data.site[*].id, var.names)) }
 locals { a = try(terraform_data.one.id, "none") }
 #>               ^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.one` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.one[0].id`
-#> manual: Use `terraform_data.one[*].id`
+#> manual: Use `terraform_data.one[*].id` (a list)
 
 resource "terraform_data" "a" { count = var.on ? 3 : 1 }
 locals { a = try(terraform_data.a.id, var.names) }
@@ -37,29 +37,29 @@ locals { a = try(terraform_data.a.id, var.names) }
 locals { a = var.on ? try(terraform_data.maybe.id, var.any) : null }
 #>                        ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `terraform_data.maybe[*].id`
+#> manual: Use `terraform_data.maybe[*].id` (a list)
 
 ### Only the next argument of `try` counts
 locals { a = try(var.host.name, terraform_data.maybe.id, null) }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `terraform_data.maybe[*].id`
+#> manual: Use `one(terraform_data.maybe[*].id)` (null while off)
+#> manual: Use `terraform_data.maybe[*].id` (a list)
 
 locals { a = try(var.host.name, terraform_data.maybe.id) }
 #>                              ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)`
-#> manual: Use `terraform_data.maybe[*].id`
+#> unsafe: Use `terraform_data.maybe[0].id` (may fail while off)
+#> manual: Use `one(terraform_data.maybe[*].id)` (null while off)
+#> manual: Use `terraform_data.maybe[*].id` (a list)
 
 locals { a = var.any ? try(terraform_data.maybe.id, null) : "none" }
 #>                         ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
 #> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)`
+#> manual: Use `one(terraform_data.maybe[*].id)` (null while off)
 
 ### An expanded argument is no fallback
 locals { a = try(terraform_data.maybe.id, [null]...) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.maybe` uses `count`, so it needs an index
-#> unsafe: Use `terraform_data.maybe[0].id`
-#> manual: Use `one(terraform_data.maybe[*].id)`
-#> unsafe: Use `terraform_data.maybe[*].id`
+#> unsafe: Use `terraform_data.maybe[0].id` (may fail while off)
+#> manual: Use `one(terraform_data.maybe[*].id)` (null while off)
+#> unsafe: Use `terraform_data.maybe[*].id` (empty while off)

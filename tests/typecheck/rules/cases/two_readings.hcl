@@ -194,9 +194,9 @@ resource "terraform_data" "lists" {
 }
 locals { a = one(terraform_data.lists.input.ips) }
 #>               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
-#> manual: Use `terraform_data.lists[*].input.ips`
-#> manual: Use `length(terraform_data.lists) > 0 ? one(terraform_data.lists[0].input.ips) : null` for the whole call
-#> manual: Use `terraform_data.lists[0].input.ips`
+#> manual: Use `terraform_data.lists[*].input.ips` (a list)
+#> manual: Use `length(terraform_data.lists) > 0 ? one(…[0].input.ips) : null` for the whole call (null while off)
+#> manual: Use `terraform_data.lists[0].input.ips` (fails while off)
 
 ### `length` may count the instances of a switch
 resource "terraform_data" "lists" {
@@ -205,8 +205,8 @@ resource "terraform_data" "lists" {
 }
 locals { a = length(terraform_data.lists.input.ips) > 0 }
 #>                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.lists` uses `count`, so it needs an index
-#> manual: Use `terraform_data.lists[0].input.ips`
-#> guess: Use `terraform_data.lists[*].input.ips` (all instances)
+#> manual: Use `terraform_data.lists[0].input.ips` (fails while off)
+#> guess: Use `terraform_data.lists[*].input.ips` (a list)
 
 ### Inverting a map isn't a swap of the loop variables
 locals { a = { for name, site in var.sites : site => name } }

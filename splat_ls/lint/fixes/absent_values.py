@@ -1,0 +1,66 @@
+"""Decides whether a bulk edit may give a reader null or an empty list while an optional block `x` is off.
+
+Only listed places are harmless, because each search for harmful places has found another.
+For example, a null keeps `try` from using its fallback, and an empty list leaves a gap in a joined string.
+"""
+
+from __future__ import annotations
+
+from enum import Enum
+
+from splat_ls.hcl.syntax.nodes import Call, Conditional, For, Object, ObjectItem, Tuple
+from splat_ls.lint.heuristics.switches import is_on
+from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
+from splat_ls.terraform.semantic.context import NodeContext
+from splat_ls.terraform.semantic.readers import final_uses, picks_part, uses_across_calls
+
+
+class Absent(Enum):
+    """What a reader gets while `x` is off. Each value lists the functions that just pass that on."""
+
+    NULL = "coalesce merge nonsensitive sensitive tobool tolist tomap tonumber toset tostring"
+    EMPTY = """
+        coalescelist compact concat distinct flatten formatlist merge nonsensitive reverse sensitive setunion sort
+        tolist tomap toset"""
+
+
+def is_harmless(absent: Absent, value: NodeContext, block: Declaration) -> bool:
+    """Returns whether the node `value` only reaches listed places, if it's `absent` while `block` is off.
+
+    Null may end in an output. An empty list may also be counted, searched, or be a block's argument.
+    Either may reach any reader that's off together with `block`, because that reader never gets it.
+    """
+
+    def passes_on(use: NodeContext) -> bool:
+        return (use.contains(value) or not picks_part(use)) and _is_passed_on(absent, use)
+
+    find_uses = final_uses if absent is Absent.NULL else uses_across_calls
+    for use in find_uses(value, passes_on):
+        if use.module is value.module and is_on(use, block):
+            continue
+        is_part = picks_part(use) and not use.contains(value)
+        if is_part or not _may_end_at(absent, use):
+            return False
+    return True
+
+
+def _is_passed_on(absent: Absent, use: NodeContext) -> bool:
+    match use.consumer:
+        case ObjectItem(key=operand) | Conditional(condition=operand):
+            return use.node is not operand
+        case Object():
+            return True
+        case Tuple() | For():
+            return absent is Absent.EMPTY
+        case Call(name=name):
+            return name in absent.value.split()
+    return False
+
+
+def _may_end_at(absent: Absent, use: NodeContext) -> bool:
+    if use.consumer:
+        return absent is Absent.EMPTY and use.consuming_function in ("contains", "length")
+    if use.placed.blocks[-1].type == "output":
+        return True
+    return absent is Absent.EMPTY and use.placed.blocks[0].type in REPEATED_BLOCKS
