@@ -12,7 +12,7 @@ from typing import Final
 from splat_ls.base.record import Record
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
-from splat_ls.lint.fixes.first_move import FirstMove, first_move, move_edit, moved_steps
+from splat_ls.lint.fixes.first_move import CountChange, FirstMove, first_move, move_edit, own_moves
 from splat_ls.lint.fixes.formatting import keep_formatted
 from splat_ls.lint.fixes.optional_instance import index_edits
 from splat_ls.lint.heuristics.switches import is_on, is_switch
@@ -20,11 +20,12 @@ from splat_ls.lint.rule import Topic
 from splat_ls.runner.finding import Finding
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.index.file_names import is_linted
+from splat_ls.terraform.index.move import FIRST
 from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.required_version import lacks_module_count
 from splat_ls.terraform.semantic.context import AttributeContext
-from splat_ls.terraform.semantic.references import block_reference, number_of
+from splat_ls.terraform.semantic.references import block_reference
 
 _REST_OF_LINE: Final = re.compile(r"[ \t]*(?:#.*|//.*|\r)?\n")
 
@@ -45,8 +46,15 @@ class SameCount(Record):
     @property
     def note(self) -> str:
         """The words of a note that points at `reader`."""
-        advice = f"To destroy `{self.reader.address}` while `{self.source.address}` is off, give both the same `count`"
-        return f"{advice}. It's declared"
+        advice = f"To destroy `{self.reader.address}` while `{self.source.address}` is off, give it the same `count`"
+        return f"{advice}{' and a `moved` block' if self._needs_move else ''}. It's declared"
+
+    @property
+    def _needs_move(self) -> bool:
+        if self.is_count_new:
+            return first_move(self.module, self.reader, CountChange.ADDED) is not FirstMove.UNNEEDED
+        # No `count` has changed, so `check` mustn't search the repository for callers just to word a note.
+        return self.reader.block.type == "module" or bool(own_moves(self.module, self.reader))
 
     def edits(self, skipped_files: Collection[str]) -> tuple[dict[str, tuple[TextEdit, ...]], list[str]]:
         """Returns the edits by file path, and the addresses of the blocks that the author may have to move."""
@@ -63,10 +71,9 @@ class SameCount(Record):
         # Move a new `source` too, because this fix may repair the last reference that shows its `count` to be new.
         blocks = [self.reader, self.source] if self.is_count_new else [self.reader]
         for block in blocks:
-            move = first_move(self.module, block, skipped_files, self.module.sources.moves_in_callers)
-            if move is FirstMove.NEEDED:
-                edits[block.path] = tuple(sorted([*edits.get(block.path, ()), move_edit(self.module, block)]))
-            elif move is FirstMove.IN_DOUBT:
+            if move := move_edit(self.module, block, CountChange.ADDED, skipped_files):
+                move.add_to(edits, self.module)
+            elif first_move(self.module, block, CountChange.ADDED) is not FirstMove.UNNEEDED:
                 unmoved.append(block.address)
         return edits, unmoved
 
@@ -129,12 +136,14 @@ def _takes_count(module: Module, block: Declaration) -> bool:
     if not all(AttributeContext(module, placed).takes_addresses for placed in module.mentioning_whole(block.address)):
         return False
     # The target of an `import` would lack its index.
+    # A `replace_triggered_by` would fail with "no change found" while the block is off.
     for _, _, placed in module.mentioning_as_written(block.address):
         is_target = placed.blocks[0].type == "import" and placed.attribute.name == "to"
-        if is_target and block.address in placed.attribute.traversals:
+        is_trigger = AttributeContext(module, placed).takes_triggers
+        if (is_target or is_trigger) and block.address in placed.attribute.traversals:
             return False
     # The engines refuse a move from an instance that still exists, as `x[0]` would after a move from `x[0]` to `x`.
-    if any(steps and number_of(steps[0]) == 0 for steps in moved_steps(module, block, "from")):
+    if any(move.source and move.source[0] == FIRST for move in own_moves(module, block)):
         return False
     if block.block.type != "module":
         return True
@@ -144,10 +153,14 @@ def _takes_count(module: Module, block: Declaration) -> bool:
 
 def _configures_provider(module: Module) -> bool:
     """Returns whether a module, or one that it calls, has a `provider` block."""
-    blocks = (section.block for tree in module.sources.index.trees.values() for section in tree.sections)
-    if any(block and block.type == "provider" for block in blocks):
-        return True
-    return any(map(_configures_provider, module.sources.children.values()))
+    modules = [module]
+    for current in modules:
+        blocks = (section.block for tree in current.sources.index.trees.values() for section in tree.sections)
+        if any(block and block.type == "provider" for block in blocks):
+            return True
+        # Visit each module once, because nine levels of three calls each have 29,524 paths.
+        modules += [child for child in dict.fromkeys(current.sources.children.values()) if child not in modules]
+    return False
 
 
 def _feeds(module: Module, reader: Declaration, source: Declaration) -> bool:

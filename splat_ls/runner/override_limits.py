@@ -10,7 +10,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import partial
 
 from splat_ls.base.record import replace
-from splat_ls.lint.fixes.fix import Applicability, Caveat, Fix
+from splat_ls.lint.fixes.fix import Applicability, Caveat, Fix, common_fix
 from splat_ls.lint.rule import Topic
 from splat_ls.runner.finding import Finding
 from splat_ls.terraform.module.module import Module
@@ -77,15 +77,11 @@ def _with_first(finding: Finding, portable: Fix, other: Finding | None) -> Findi
 
 def _demoted_fix(fix: Fix, in_other_clones: Sequence[Fix | None]) -> Fix:
     """Returns `fix` with a warning, unless `in_other_clones` has the same edits with no further doubts."""
-    if same := next((other for other in in_other_clones if other and other.edits == fix.edits), None):
-        has_same_doubts = set(same.warnings) <= set(fix.warnings)
-        if has_same_doubts and same.applicability.rank <= fix.applicability.rank:
-            return fix
-        # A fix that's automatic in both checks needs no warning, so it only takes the weaker applicability.
-        # For example, the other clones may only apply the fix with "Update all references".
-        if has_same_doubts and same.applicability.is_opt_in:
-            return replace(fix, applicability=same.applicability)
-        fix = fix.with_warnings(same.warnings)
-    if fix.applicability is not Applicability.GUESS:
-        fix = replace(fix, applicability=Applicability.MANUAL)
-    return fix.with_warnings([Caveat.OVERRIDE])
+    common = common_fix(fix, [in_other_clones])
+    is_confirmed = common is not None and common.warnings == fix.warnings
+    # A fix that's automatic in both checks needs no warning, so it only takes the weaker applicability.
+    # For example, the other clones may only apply the fix with "Update all references".
+    if common and is_confirmed and (common.applicability is fix.applicability or common.applicability.is_opt_in):
+        return common
+    applicability = Applicability.GUESS if fix.applicability is Applicability.GUESS else Applicability.MANUAL
+    return replace(common or fix, applicability=applicability).with_warnings([Caveat.OVERRIDE])

@@ -1,7 +1,6 @@
 """Says which fixes a file may get, and why.
 
 `FixLimits.of` gives the verdict, and `demoted` applies that verdict to a file's findings.
-Output formats, summaries and editor actions only show the result, so they can't disagree.
 """
 
 from __future__ import annotations

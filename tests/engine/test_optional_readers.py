@@ -112,3 +112,40 @@ def test_the_update_replaces_nothing(tmp_path, source, older_move):
     apply_without_count(tmp_path, files)
     write(tmp_path, applied(action_with("Update", files), files))
     assert plan_changes(tmp_path) == {}
+
+
+@pytest.mark.parametrize("is_count_applied", [True, False], ids=["applied", "never applied"])
+@pytest.mark.parametrize(
+    ("source", "older_move"),
+    [(MODULE, ""), (RESOURCE, moved("terraform_data.old", "X")), (RESOURCE, "")],
+    ids=["module", "renamed resource", "resource"],
+)
+def test_there_and_back(tmp_path, source, older_move, is_count_applied):
+    files = files_with('output "a" { value = X.id }\noutput "b" { value = X.id }\n' + older_move, source)
+    apply_without_count(tmp_path, files)
+    files = applied(action_with("Update", files), files)
+    if is_count_applied:
+        write(tmp_path, files)
+        assert plan_changes(tmp_path) == {}
+        outputs(tmp_path)
+
+    indexed = files_with('output "a" { value = X[0].id }\noutput "b" { value = X[0].id }\n' + older_move, source)
+    files = {**indexed, "x.tf": files["x.tf"].replace(f"  {SWITCH}\n", "")}
+    write(tmp_path, applied(action_with("Update", files), files))
+    assert plan_changes(tmp_path) == {}
+
+
+@pytest.mark.parametrize("is_count_applied", [True, False], ids=["applied", "never applied"])
+@pytest.mark.parametrize(
+    ("source", "older_move"),
+    [(MODULE, ""), (RESOURCE, moved("terraform_data.old", "X"))],
+    ids=["module", "renamed resource"],
+)
+def test_a_block_that_never_had_a_move_loses_its_count(tmp_path, source, older_move, is_count_applied):
+    files = files_with('output "a" { value = X[0].id }\n' + older_move, source)
+    single = {**files, "x.tf": files["x.tf"].replace(f"  {SWITCH}\n", "")}
+    updated = applied(action_with("Update", single), single)
+    write(tmp_path, files if is_count_applied else {**single, "main.tf": updated["main.tf"]})
+    outputs(tmp_path)
+    write(tmp_path, updated)
+    assert plan_changes(tmp_path) == {}

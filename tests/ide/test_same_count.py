@@ -8,6 +8,7 @@ from tests.support.optional_blocks import MODULE, RESOURCE, SWITCH, action_with,
 
 READER = 'resource "terraform_data" "a" {\n  input = X.id\n}\n'
 CALL = 'module "a" {\n  source = "./child"\n  zone   = X.id\n}\n'
+TRIGGERED = 'resource "terraform_data" "b" {\n  lifecycle { replace_triggered_by = [%s] }\n}\n'
 OFF = "#- terraform.tfvars\non = false\n"
 
 
@@ -106,6 +107,8 @@ def test_a_module_that_is_too_old_for_moves_gets_a_reminder():
         (READER + 'import {\n  to = terraform_data.a\n  id = "a"\n}\n', SWITCH),
         (CALL + 'import {\n  to = module.a.terraform_data.node\n  id = "a"\n}\n', SWITCH),
         (READER + moved("terraform_data.a[0]", "terraform_data.a"), SWITCH),
+        (READER + TRIGGERED % "terraform_data.a", SWITCH),
+        (READER + TRIGGERED % "terraform_data.a.id", SWITCH),
         (READER + '#- override.tf\nresource "terraform_data" "a" {\n  triggers_replace = 1\n}\n', SWITCH),
         (READER + '#- override.tf\nresource "terraform_data" "x" {\n  count = var.other ? 1 : 0\n}\n', SWITCH),
         (READER + "locals { size = 2 }\n#- override.tf\nlocals { size = var.on ? 1 : 0 }\n", "count = local.size"),
@@ -135,7 +138,28 @@ def test_an_import_of_another_block_is_no_obstacle():
 @pytest.mark.parametrize(("reader", "has_note"), [(READER, True), ('output "a" { value = X.id }\n', False)])
 def test_the_command_line_only_mentions_it(splat_ls, reader, has_note):
     splat_ls.write(files_with(reader))
-    note = "note: To destroy `terraform_data.a` while `terraform_data.x` is off, give both the same `count`. It's"
+    note = "note: To destroy `terraform_data.a` while `terraform_data.x` is off, give it the same `count`. It's"
     assert (note in splat_ls("check").out) is has_note
     splat_ls("fix --unsafe")
     assert "count" not in splat_ls.read("main.tf")
+
+
+@pytest.mark.parametrize("reference", ["X.id", "X[0].id"])
+@pytest.mark.parametrize(
+    ("reader", "needs_move"),
+    [(READER, False), (CALL, True), (READER + moved("terraform_data.old", "terraform_data.a"), True)],
+)
+def test_the_note_says_if_the_reader_needs_a_move(splat_ls, reader, needs_move, reference):
+    splat_ls.write(files_with(reader.replace("X.id", reference) + OFF))
+    ending = " and a `moved` block" if needs_move else ""
+    assert f"give it the same `count`{ending}. It's declared" in splat_ls("check").out
+
+
+def test_a_provider_is_found_behind_many_paths_of_calls():
+    # Visiting each of the 3**30 paths through `level` would never end.
+    files = files_with(CALL.replace("./child", "./level0"))
+    for level in range(30):
+        calls = [f'module "{name}" {{ source = "../level{level + 1}" }}\n' for name in "abc"]
+        files[f"level{level}/main.tf"] = 'variable "zone" { default = "" }\n' + "".join(calls)
+    assert same_count({**files, "level30/main.tf": ""})
+    assert not same_count({**files, "level30/main.tf": 'provider "aws" {}\n'})

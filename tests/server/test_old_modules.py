@@ -78,8 +78,25 @@ def test_no_action_updates_all_references_or_writes_a_moved_block(editor, cursor
     other = editor.open("other.tf", 'variable "zones" { type = list }\n')
 
     def offers_update():
-        return any(action["title"].startswith("Update") for action in file.actions(text.index(cursor)))
+        return any(
+            action["title"].startswith("Update") or "moved {" in str(action.get("edit"))
+            for action in file.actions(text.index(cursor))
+        )
 
     assert offers_update()
     other.replace("list", '"list"')
     assert not offers_update()
+
+
+def test_the_same_count_writes_no_moved_block(editor):
+    source = 'variable "on" {}\nresource "aws_vpc" "a" {\n  count = var.on ? 1 : 0\n}\n'
+    text = source + 'module "net" {\n  source = "./net"\n  vpc    = aws_vpc.a.id\n}\n'
+    file = editor.open("main.tf", text)
+    other = editor.open("other.tf", 'variable "zones" { type = list }\n')
+
+    def writes_move():
+        return any("moved {" in str(action.get("edit")) for action in file.actions(text.index("a.id")))
+
+    assert writes_move()
+    other.replace("list", '"list"')
+    assert not writes_move()

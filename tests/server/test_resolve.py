@@ -161,6 +161,22 @@ def test_a_callers_move_only_counts_if_it_moves_the_block(editor, tmp_path, move
     assert outcome(editor, editor.open("m/main.tf", OPTIONAL + KEYLESS), trigger=1) == expected
 
 
+@pytest.mark.parametrize("is_caller_open", [False, True])
+def test_a_finding_follows_the_moves_of_a_caller(editor, tmp_path, is_caller_open):
+    call = 'module "m" { source = "../m" }\n'
+    write(tmp_path, {"z/main.tf": call, "m/main.tf": OPTIONAL + KEYLESS})
+    caller = editor.open("z/main.tf", call) if is_caller_open else None
+    file = editor.open("m/main.tf", OPTIONAL + KEYLESS)
+    for text in (call, call + moved("aws_eip.old", "module.m.aws_eip.a"), call):
+        if caller:
+            caller.change([{"text": text}])
+            caller.save()
+        else:
+            write(tmp_path, {"z/main.tf": text})
+            editor.file_changed("z/main.tf")
+        assert ("may need a `moved` block" in file.findings[-1]["message"]) is (text != call)
+
+
 @pytest.mark.parametrize("trigger", [1, AUTOMATIC])
 def test_a_block_in_a_linked_file_gets_the_reminder_instead_of_its_move(editor, tmp_path, trigger):
     write(tmp_path, {".git/HEAD": "", "dev/call.tf": CALL, "prod/main.tf": CALL_READERS})

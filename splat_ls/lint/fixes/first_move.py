@@ -1,110 +1,170 @@
-"""Decides whether a block that has just got its `count` needs a `moved` block from `x` to `x[0]`, and writes it.
+"""Decides whether a block `x` that has just gained or lost its `count` needs a `moved` block, and writes that block.
 
-Both engines move a resource to `[0]` by themselves, unless a `moved` block names that resource.
-Terraform never does so for a module call, and replaces all resources of the module instead.
-Unless another move contradicts it, the move does no harm if the block already had its `count`.
+The move is from `x` to `x[0]`, or back. Both engines make it by themselves for a resource, unless a `moved` block names
+that resource. Terraform never does so for a module call, and replaces all resources of the module instead.
+Unless another move contradicts it, the move does no harm if the `count` hasn't changed after all.
+
+Findings, `fix` and the editor's actions all ask `first_move`, so that they can't disagree.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection
 from enum import Enum
+from functools import partial
 
+from splat_ls.base.record import Record
 from splat_ls.base.span import Span, TextEdit
-from splat_ls.hcl.syntax.items import Block
-from splat_ls.hcl.syntax.nodes import AttributeStep, Step, step_name
-from splat_ls.terraform.index.declaration import Declaration
+from splat_ls.hcl.syntax.items import Section
+from splat_ls.hcl.syntax.nodes import IndexStep, LegacyIndexStep
+from splat_ls.lint.fixes.formatting import keep_formatted
+from splat_ls.lint.heuristics.instance_keys import own_repetition
+from splat_ls.lint.heuristics.switches import is_0_or_1
+from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.index.file_names import is_linted
+from splat_ls.terraform.index.move import FIRST, Move
 from splat_ls.terraform.module.module import Module
-from splat_ls.terraform.module.required_version import lacks_moved_blocks
-from splat_ls.terraform.semantic.references import exact_address, number_of, split_address
+from splat_ls.terraform.module.required_version import lacks_moved_blocks, sign_of_old_module
+from splat_ls.terraform.semantic.readers import readers
+from splat_ls.terraform.semantic.references import BlockReference, block_reference, number_of
+
+
+class CountChange(Enum):
+    """What has happened to the `count` of a block. Each value is the move that keeps the block's object."""
+
+    ADDED = Move(source=(), target=(FIRST,))
+    REMOVED = Move(source=(FIRST,), target=())
+
+    def addresses(self, block: Declaration) -> list[str]:
+        """Returns the `from` and the `to` of the move."""
+        return [block.address + "".join(steps or ()) for steps in self.value]
 
 
 class FirstMove(Enum):
-    """Whether a block needs a move from `x` to `x[0]`."""
+    """Whether a block needs the move of its `CountChange`."""
 
     UNNEEDED = "the block has no state, the engines move it by themselves, or the move is already there"
     NEEDED = "the block would be replaced without the move"
+    STALE = "the move to `x[0]` is still there, although the `count` is gone, so that move has to be reversed"
     IN_DOUBT = "the block may be replaced, but only the author can prevent that"
 
 
-def first_move(
-    module: Module,
-    block: Declaration,
-    skipped_files: Collection[str] = (),
-    in_callers: Callable[[], Iterable[Block]] = tuple,
-) -> FirstMove:
-    """Returns whether `block` needs the move, assuming that its `count` is new. `skipped_files` get no edits.
+class MoveEdit(Record):
+    """The edits that add or reverse the move of `block`. Their offsets count from the start of `section`."""
 
-    `in_callers` gives the `moved` blocks of the calling modules, which count like the module's own.
-    A rule must leave `in_callers` out, because no edit of a caller renews that rule's findings.
-    """
+    block: Declaration
+    path: str
+    section: Section
+    edits: tuple[TextEdit, ...]
+
+    @property
+    def is_reversal(self) -> bool:
+        return self.section is not self.block.section
+
+    def add_to(self, edits: dict[str, tuple[TextEdit, ...]], module: Module) -> None:
+        """Adds the edits to those of other fixes, which are by path, and count from the start of the file."""
+        start = module.files[self.path].start_of[self.section]
+        edits[self.path] = tuple(sorted([*edits.get(self.path, ()), *(edit.shifted(start) for edit in self.edits)]))
+
+
+def count_change(reference: BlockReference) -> CountChange | None:
+    """Returns the change that a reference is a sign of: `x.id` with `count`, or `x[0].id` without."""
+    if reference.lacks_index:
+        return CountChange.ADDED
+    is_single = reference.block.repetition in (Repetition.SINGLE, Repetition.ENABLED)
+    return CountChange.REMOVED if is_single and _reads_first(reference) else None
+
+
+def first_move(module: Module, block: Declaration, change: CountChange) -> FirstMove:
+    """Returns whether `block` needs a move after `change`. This searches for callers, whose moves count too."""
     if block.block.type not in ("resource", "module"):
         return FirstMove.UNNEEDED
-    for move in module.moves_naming(block.address):
-        target, steps = split_address(move.expression("to"))
-        is_to_first = target == block.address and [number_of(step) for step in steps] == [0]
-        if is_to_first and exact_address(move.expression("from")) == block.address:
-            return FirstMove.UNNEEDED
-    outer_moves = list(in_callers())
-    sources = [*moved_steps(module, block, "from"), *_steps_in_callers(outer_moves, block, "from")]
-    targets = [*moved_steps(module, block, "to"), *_steps_in_callers(outer_moves, block, "to")]
-    # A move of the whole module counts too, because the engines don't move a resource to `[0]` in the same plan.
-    is_in_moved_module = any(_ends_at_module(move) for move in outer_moves)
-    if block.block.type == "resource" and not sources and not targets and not is_in_moved_module:
+    moves = own_moves(module, block)
+    if change.value in moves:
         return FirstMove.UNNEEDED
+    moves += [move.after(block.address) for move in module.moves_in_callers]
+    is_named = any(steps is not None for move in moves for steps in move)
+    # A move of the whole module counts too, because the engines don't move a resource's key in the same plan.
+    is_in_moved_module = any(move.target == () for move in module.moves_in_callers)
+    if block.block.type == "resource" and not is_named and not is_in_moved_module:
+        return FirstMove.UNNEEDED
+
+    is_stale = change is CountChange.REMOVED and CountChange.ADDED.value in own_moves(module, block)
+    if is_stale:
+        moves.remove(CountChange.ADDED.value)
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
-    # For example, the new move makes a cycle with a move from `module.x.r` to `module.x[0].r`.
-    is_moved_away = any(not steps for steps in sources)
-    names_instance = any(steps and not isinstance(steps[0], AttributeStep) for steps in (*sources, *targets))
-    if is_moved_away or names_instance:
+    # For example, a move to `module.x[0]` makes a cycle with a move from `module.x.r` to `module.x[0].r`.
+    if any(move.source == () or move.names_instance for move in moves):
         return FirstMove.IN_DOUBT
-    is_editable = is_linted(block.path) and not block.is_broken and block.path not in skipped_files
-    if not is_editable or lacks_moved_blocks(module):
+    if lacks_moved_blocks(module) or sign_of_old_module(module):
         return FirstMove.IN_DOUBT
     # Write no move for a `count` that an override adds, because other clones lack that `count`.
     # There, both engines refuse the move with "Moved object still exists".
     original = module.without_overrides.declaration(block.address)
     if original is None or original.repetition is not block.repetition:
         return FirstMove.IN_DOUBT
-    return FirstMove.NEEDED
+    # Another index leaves open which instance stays. Cache the answer, because each reference asks about all others.
+    reads_other = partial(_reads_other_instance, module, block.address)
+    if change is CountChange.REMOVED and module.cached((_reads_other_instance, block.address), reads_other):
+        return FirstMove.IN_DOUBT
+    return FirstMove.STALE if is_stale else FirstMove.NEEDED
 
 
-def moved_steps(module: Module, block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
-    """Yields the steps after the address of `block` in each `from`, or in each `to`, that starts with that address."""
-    for move in module.moves_naming(block.address):
-        address, steps = split_address(move.expression(argument))
-        if address == block.address:
-            yield steps
+def own_moves(module: Module, block: Declaration) -> list[Move]:
+    """Returns the module's moves that name `block`, each with the steps after the block's address."""
+    return [Move.of(move).after(block.address) for move in module.moves_naming(block.address)]
 
 
-def _steps_in_callers(moves: Iterable[Block], block: Declaration, argument: str) -> Iterator[Sequence[Step]]:
-    """Like `moved_steps`, but for an address such as `module.net.aws_vpc.main` in a caller."""
-    names = block.address.split(".")
-    for move in moves:
-        _, steps = split_address(move.expression(argument))
-        for at in range(len(steps)):
-            if [step_name(step) for step in steps[at : at + len(names)]] == names:
-                yield steps[at + len(names) :]
+def move_edit(
+    module: Module, block: Declaration, change: CountChange, skipped_files: Collection[str]
+) -> MoveEdit | None:
+    """Returns the edit that `first_move` asks for. None if there's no such edit, or its file gets no edits."""
+    move = first_move(module, block, change)
+    edit = None
+    if move is FirstMove.STALE:
+        edit = _reversal(module, block)
+    elif move is FirstMove.NEEDED and is_linted(block.path) and not block.is_broken:
+        edit = _addition(block, change)
+    return edit if edit and edit.path not in skipped_files else None
 
 
-def _ends_at_module(move: Block) -> bool:
-    """Returns whether the `to` of a caller's move is like `module.net` or `module.net[0].module.subnets`."""
-    address, steps = split_address(move.expression("to"))
-    if address is None or not address.startswith("module."):
-        return False
-    # The names alternate between a type and a label, as in `module.subnets.aws_subnet.a`.
-    names = [step.name for step in steps if isinstance(step, AttributeStep)]
-    return all(type_ == "module" for type_ in names[::2])
+def _reads_first(reference: BlockReference) -> bool:
+    """Returns whether a reference's key is surely 0, as `count.index` is in a block with one instance at most."""
+    context = reference.context
+    if reference.steps_code(end=reference.at + 1) == "[count.index]":
+        return is_0_or_1(context.module, own_repetition(context, Repetition.COUNT))
+    return number_of(reference.key) == 0
 
 
-def move_edit(module: Module, block: Declaration) -> TextEdit:
-    """Returns the edit that adds the move below `block`. Its offsets count from the start of the block's file."""
+def _reads_other_instance(module: Module, address: str) -> bool:
+    references = filter(None, map(block_reference, readers(module, address)))
+    return any(isinstance(other.key, IndexStep | LegacyIndexStep) and not _reads_first(other) for other in references)
+
+
+def _addition(block: Declaration, change: CountChange) -> MoveEdit:
+    """Adds the move below `block`."""
     text = block.section.text
-    move = f"\nmoved {{\n  from = {block.address}\n  to   = {block.address}[0]\n}}\n"
+    source, target = change.addresses(block)
+    move = f"\nmoved {{\n  from = {source}\n  to   = {target}\n}}\n"
     if not text.endswith("\n"):
         move = f"\n{move}"
     if "\r\n" in text:
         move = move.replace("\n", "\r\n")
-    end = module.files[block.path].start_of[block.section] + len(text)
-    return TextEdit(Span(end, end), move)
+    return MoveEdit(block, block.path, block.section, edits=(TextEdit(Span(len(text), len(text)), move),))
+
+
+def _reversal(module: Module, block: Declaration) -> MoveEdit | None:
+    """Swaps the addresses of the move from `x` to `x[0]`. None if that move is in JSON."""
+    moves = module.moves_naming(block.address)
+    stale = moves[own_moves(module, block).index(CountChange.ADDED.value)]
+    addresses = dict(zip(("from", "to"), CountChange.REMOVED.addresses(block), strict=True))
+    for path, tree in module.files.items():
+        for section in tree.sections:
+            if section.block is stale:
+                edits = [
+                    TextEdit(placed.span(placed.attribute.value), addresses[placed.attribute.name])
+                    for placed in section.attributes()
+                    if placed.attribute.name in addresses and placed.attribute.value
+                ]
+                return MoveEdit(block, path, section, edits=keep_formatted(section.text, tuple(edits)))
+    return None

@@ -61,8 +61,9 @@ from splat_ls.hcl.value.value import Value
 from splat_ls.terraform.index.declaration import Declaration, Repetition, owner_address, tfvars_address
 from splat_ls.terraform.index.environments import ENVIRONMENTS
 from splat_ls.terraform.index.module_index import ADDRESSES, MOVED_ADDRESSES, bare_mention, mention, move_dependency
+from splat_ls.terraform.index.move import Move
 from splat_ls.terraform.index.overrides import is_replaced
-from splat_ls.terraform.index.sources import Files, Sources, presence_dependency
+from splat_ls.terraform.index.sources import MOVES_IN_CALLERS, Files, Sources, presence_dependency
 from splat_ls.terraform.index.template_file import TEMPLATES, TemplateFile
 from splat_ls.terraform.module.caches import DEFAULTS, Caches
 from splat_ls.terraform.module.database import ModuleDatabase
@@ -225,6 +226,12 @@ class Module:
         """Returns the `moved` blocks whose `from` or `to` starts with `address`."""
         self.record(move_dependency(address))
         return self.database.sources.index.moves.get(address, ())
+
+    @property
+    def moves_in_callers(self) -> frozenset[Move]:
+        """See `Sources.moves_in_callers`."""
+        self.record(MOVES_IN_CALLERS)
+        return self.database.sources.moves_in_callers
 
     def is_in_tfvars(self, variable: str) -> bool:
         """Returns whether any tfvars file sets `variable`, in any environment.

@@ -20,6 +20,8 @@ from splat_ls.hcl.syntax.nodes import (
     step_name,
 )
 from splat_ls.hcl.value.display import string_code
+from splat_ls.lint.fixes.first_move import CountChange, move_edit
+from splat_ls.lint.fixes.fix import Fix
 from splat_ls.lint.fixes.rename import NameMenu, rename
 from splat_ls.lint.heuristics.possible_keys import possible_keys
 from splat_ls.lint.heuristics.switches import is_0_or_1
@@ -28,6 +30,7 @@ from splat_ls.lint.messages.redaction import may_quote_key
 from splat_ls.lint.rule import NameRule, NameViolation
 from splat_ls.lint.settings import Severity
 from splat_ls.terraform.index.declaration import Declaration, Repetition
+from splat_ls.terraform.index.move import Move
 from splat_ls.terraform.module.inputs import variables_read
 from splat_ls.terraform.module.module import Module
 from splat_ls.terraform.module.values import instances_of
@@ -62,11 +65,13 @@ class MovedTypo(NameRule):
     Editing such a move after it was applied can destroy the object. Add a second `moved` block from the old target to
     the right one.
 
+    A move from `x` to `x[0]` is different. Once `x` has lost its `count`, the plan fails until you reverse that move.
+
     In `module.net.aws_vpc.this`, only `module.net` is checked. The rule only reports obvious mistakes, because old
     `moved` blocks often stay after their target is gone. So you still have to read the plan.
 
-    `fix` changes nothing, even with `--unsafe`. Editors offer to correct a typo, unless the keys come from
-    defaults or tfvars.
+    `fix` changes nothing, even with `--unsafe`. Editors offer to reverse a move to `[0]`. They also offer to correct
+    a typo, unless the keys come from defaults or tfvars.
     """
 
     code = "moved-typo"
@@ -91,6 +96,11 @@ moved {
   from = aws_subnet.all
   to   = aws_subnet.main
 }
+resource "aws_vpc" "main" {}
+moved {
+  from = aws_vpc.main
+  to   = aws_vpc.main[0]          # moved-typo
+}
 """
 
     def blocks_to_check(self, blocks: Sequence[Block], module: Module) -> Iterable[Block]:  # noqa: ARG002
@@ -106,6 +116,8 @@ moved {
             declared = module.declaration(address)
             if address not in module.addresses:
                 yield from _check_name(placed, address, module)
+            elif declared and _is_stale(block, declared):
+                yield _stale_move(placed, target, declared, module)
             elif declared and (mistake := _impossible_move(declared, steps, move=block)):
                 if not _is_moved_on(placed, module):
                     message = _describe(mistake, declared, block, module)
@@ -124,6 +136,22 @@ def _check_name(target: PlacedAttribute, address: str, module: Module) -> Iterat
         message = f"`{address}` isn't declared, so a plan would destroy the moved object"
         menu = NameMenu(rename(address, span, meant))
         yield NameViolation(span, message, target.start, menu, origin=meant, is_unfinished=meant.startswith(address))
+
+
+def _is_stale(move: Block, block: Declaration) -> bool:
+    """Returns whether `move` goes from `x` to `x[0]`, although the block `x` has no `count`."""
+    is_single = block.repetition in (Repetition.SINGLE, Repetition.ENABLED)
+    return is_single and Move.of(move).after(block.address) == CountChange.ADDED.value
+
+
+def _stale_move(placed: PlacedAttribute, target: Expression, block: Declaration, module: Module) -> NameViolation:
+    message = f"`{block.address}` is a single {block.noun}, so a plan refuses a move to `[0]`"
+    menu = NameMenu()
+    if reversal := move_edit(module, block, CountChange.REMOVED, skipped_files=()):
+        message += ". If you've removed its `count`, reverse the move"
+        fix = Fix(placed.text_of(target), block.address, reversal.edits, own_title="Reverse the move")
+        menu = NameMenu(guesses=(fix,))
+    return NameViolation(placed.span(target), message, placed.start, menu, origin=block.address)
 
 
 def _impossible_move(block: Declaration, steps: Sequence[Step], move: Block) -> str | None:
@@ -148,7 +176,7 @@ def _impossible_move(block: Declaration, steps: Sequence[Step], move: Block) -> 
             # A caller that knows the keys may move the object on.
             return None if _only_adds_key(move, block, rest) else "a move to an index"
         case (IndexStep() | LegacyIndexStep() as step, *rest) if is_single:
-            # A move from `x` to `x[0]` destroys nothing here, because the engines refuse it while `x` exists.
+            # A move from `x` to `x["a"]` destroys nothing here, because the engines refuse it while `x` exists.
             noun = "a key" if step_name(step) else "an index"
             return None if _only_adds_key(move, block, rest) else f"a move to {noun}"
     return None

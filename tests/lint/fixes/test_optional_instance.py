@@ -250,6 +250,12 @@ def test_a_label_is_no_reason_to_distrust_an_override(splat_ls):
     assert short(splat_ls.read("main.tf")) == OTHER_SWITCH % "X[0].id"
 
 
+def test_a_fix_that_only_an_override_puts_first_is_not_automatic():
+    # Other clones offer `X[*].id` too, but only after `one(X[*].id)`.
+    files = files_with(OUTPUT % "X.id" + '#- override.tf\nresource "terraform_data" "x" {\n  count = 3\n}\n')
+    assert broken_references(module_of(files), "terraform_data.x", tests={}).edits == {}
+
+
 def test_can_gets_no_null():
     assert not [title for title in titles(OUTPUT % "can(X.id)") if ": null" in title]
 

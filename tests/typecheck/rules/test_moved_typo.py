@@ -311,7 +311,7 @@ def test_a_move_from_a_resource_in_a_module_that_still_exists():
         ("module.network.aws_vpc.main", "module.network[0].aws_vpc.main"),
         ("terraform_data.old", "terraform_data.counted[0.0]"),
         ("terraform_data.old[0]", "terraform_data.gateway"),
-        ("terraform_data.gateway", "terraform_data.gateway[0]"),
+        ("terraform_data.counted", "terraform_data.counted[0]"),
         ("aws_vpc.main", "module.single.aws_vpc.main[0]"),
         ("terraform_data.old[", "terraform_data.subnet[0]"),
         ("terraform_data.old[0]", "terraform_data.subnet[*]"),

@@ -160,9 +160,9 @@ output "a" { value = "http://${terraform_data.maybe[*].id}/" }
 
 output "a" { value = "http://${terraform_data.off.id[*]}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.off` uses `count`, so it needs an index
-#> manual: Use `one(formatlist("http://%s/", terraform_data.off[*].id))` for the whole string (a list)
-#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all; a list)
-#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON; a list)
+#> manual: Use `one(formatlist("http://%s/", terraform_data.off[*].id))` for the whole string (null while off)
+#> guess: Use `join(", ", terraform_data.off[*].id)` (one string for all; empty while off)
+#> guess: Use `jsonencode(terraform_data.off[*].id)` (as JSON; empty while off)
 
 output "a" { value = "http://${var.null_object[*].name}/" }
 #>                             ^^^^^^^^^^^^^^^^^^^^^^^ error splat-in-string: Can't insert a list into a string
