@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from splat_ls.base.markup import code_span
-from splat_ls.hcl.syntax.nodes import Call, For, Traversal
+from splat_ls.hcl.syntax.nodes import Call, For, Traversal, walk
 from splat_ls.hcl.syntax.unparse import one_line
 from splat_ls.hcl.value.value import UNKNOWN
 from splat_ls.splat.convert.modernize import Verdict, modern_idiom
@@ -13,7 +13,7 @@ from splat_ls.splat.hover_phrases import definition_code, without_values
 from splat_ls.terraform.index.declaration import Declaration, Repetition
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.definitions import argument_context, through_locals
-from splat_ls.terraform.semantic.references import block_reference, blocks_in, defining_local, whole_block
+from splat_ls.terraform.semantic.references import block_reference, blocks_in, defining_local, local_of, whole_block
 from splat_ls.terraform.semantic.splat_site import SplatRole
 from splat_ls.terraform.semantic.splats import splats
 
@@ -71,11 +71,30 @@ def _count_note(context: NodeContext, block: Declaration) -> str | None:
         return None
     local = defining_local(context.module, count.node)
     definition = through_locals(count)
-    code = definition_code(definition, max_length=MAX_DEFINITION if name == "for_each" else _MAX_COUNT)
+    max_length = MAX_DEFINITION if name == "for_each" else _MAX_COUNT
+    code = definition_code(definition, max_length=max_length)
     if code is None or (local and local.is_overridden):
         return None
     note = f"{code_span(block.address)} has {code_span(f'{name} = {count.one_line_of()}')}"
-    return note if definition.node is count.node else f"{note}, which is {code_span(code)}"
+    if definition.node is not count.node:
+        return f"{note}, which is {code_span(code)}"
+    return note + _local_clause(count, max_length=max_length)
+
+
+def _local_clause(count: NodeContext, max_length: int) -> str:
+    """Quotes the only local that `count` reads, because `local.create ? 1 : 0` alone explains nothing.
+
+    Returns "" if `count` reads no local or several, or if the local can't be quoted.
+    """
+    read = {local.address: local for node in walk(count.node) if (local := local_of(count.module, node))}
+    if len(read) != 1:
+        return ""
+    (local,) = read.values()
+    definition = argument_context(count.module, local, "value")
+    if definition is None or local.is_overridden:
+        return ""
+    code = definition_code(definition, max_length=max_length)
+    return f", where {code_span(local.address)} is {code_span(code)}" if code else ""
 
 
 def _idiom_note(verdict: Verdict) -> str:

@@ -205,6 +205,91 @@ def test_an_overridden_count_is_not_quoted(tmp_path, override):
     assert counts(hover(tmp_path, "aws_eip.a[$0*].id", files)) == []
 
 
+CREATE = "`count = local.create ? 1 : 0`"
+WHERE_CREATE = ", where `local.create` is `var.n > 0`"
+
+
+def eip_files(body, local="var.n > 0"):
+    return {"eip.tf": f'locals {{\ncreate = {local}\n}}\nresource "aws_eip" "a" {{\n{body}\n}}\n'}
+
+
+@pytest.mark.parametrize("marked", ["aws_eip.a[$0*].id", "$0one(aws_eip.a.*.id)", '$0try(aws_eip.a[0].id, "")'])
+def test_the_only_local_of_a_count_is_quoted(tmp_path, marked):
+    paragraphs = hover(tmp_path, marked, eip_files("count = local.create ? 1 : 0"))
+    assert counts(paragraphs) == [f"`aws_eip.a` has {CREATE}{WHERE_CREATE}"]
+
+
+@pytest.mark.parametrize(
+    ("argument", "clause"),
+    [
+        ("count = local.create && var.on ? var.n : 0", WHERE_CREATE),
+        ("count = local.create ? 1 : local.create == var.on ? 2 : 0", WHERE_CREATE),
+        ("count = local.create ? local.size : 0", ""),
+        ("enabled = !local.create", WHERE_CREATE),
+        ("enabled = local.create", ", which is `var.n > 0`"),
+    ],
+)
+def test_a_local_is_quoted_if_no_other_is_read(tmp_path, argument, clause):
+    body = f"lifecycle {{ {argument} }}" if argument.startswith("enabled") else argument
+    paragraphs = hover(tmp_path, "aws_eip.a[$0*].id", eip_files(body))
+    assert counts(paragraphs) == [f"`aws_eip.a` has `{argument}`{clause}"]
+
+
+@pytest.mark.parametrize(
+    ("local", "quoted"),
+    [
+        ("(\n  var.on # Why.\n  && var.n > 0\n)", "var.on && var.n > 0"),
+        ("local.size > 0", "local.size > 0"),
+        (f"({LONG_COUNT}) == 1", f"({LONG_COUNT}) == 1"),
+        (" && ".join(["var.on"] * 60), None),
+        ("var.n == length(<<-END\n  text\n  END\n)", None),
+        ('try(var.on, sensitive("sesame") == "")', None),
+        ("var.on &&", None),
+    ],
+)
+def test_the_local_has_the_limits_of_a_count(tmp_path, local, quoted):
+    paragraphs = hover(tmp_path, "aws_eip.a[$0*].id", eip_files("count = local.create ? 1 : 0", local))
+    clause = f", where `local.create` is `{quoted}`" if quoted else ""
+    assert counts(paragraphs) == [f"`aws_eip.a` has {CREATE}{clause}"]
+
+
+@pytest.mark.parametrize(
+    ("count", "local"),
+    [
+        ("local.create ? 1 : 0", 'var.token == "sesame"'),
+        ("local.create ? 1 : 0", 'nonsensitive(var.token == "sesame")'),
+        ("local.create.on ? 1 : 0", '{ on = var.on, is_open = var.token == "sesame" }'),
+    ],
+)
+def test_a_local_that_may_spell_out_a_secret_is_not_quoted(tmp_path, count, local):
+    assert "sesame" not in "".join(hover(tmp_path, "aws_eip.a[$0*].id", eip_files(f"count = {count}", local)))
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"a.tf.json": '{"locals": {"make": "${var.on}"}}'},
+        {"a.tf": "locals { make = var.n > 0 }", "override.tf": "locals { make = var.on }"},
+        {"a.tf": "locals { make = var.n > 0 }", "override.tf.json": '{"locals": {"make": "${var.on}"}}'},
+    ],
+)
+def test_a_local_from_json_or_an_override_is_not_quoted(tmp_path, files):
+    paragraphs = hover(tmp_path, "aws_eip.a[$0*].id", files | eip_files("count = local.make ? 1 : 0"))
+    assert counts(paragraphs) == ["`aws_eip.a` has `count = local.make ? 1 : 0`"]
+
+
+@pytest.mark.parametrize(("local", "clause"), [("var.n > 0", WHERE_CREATE), (f"({LONG_COUNT}) == 1", "")])
+def test_the_local_of_a_for_each_is_only_quoted_if_it_is_short(tmp_path, local, clause):
+    for_each = 'for_each = toset(local.create ? ["a"] : [])'
+    paragraphs = hover(tmp_path, "values(aws_eip.a)[$0*].id", eip_files(for_each, local))
+    assert counts(paragraphs) == [f"`aws_eip.a` has `{for_each}`{clause}"]
+
+
+def test_explain_quotes_the_same_local(splat_ls):
+    splat_ls.write({"main.tf": DECLARATIONS, **eip_files("count = local.create ? 1 : 0")})
+    assert f"\n`aws_eip.a` has {CREATE}{WHERE_CREATE}\n" in splat_ls("explain 'aws_eip.a[*].id'").out
+
+
 MODERN = (
     'This is an old idiom. Its modern form is `try(aws_vpc.a[0].id, "")`, but a `count` that reads the result may fail'
 )
