@@ -10,6 +10,7 @@ import { EditorView, drawSelection, keymap, lineNumbers } from "@codemirror/view
 import type { TextEdit } from "vscode-languageserver-protocol";
 import { checkEdits, showFindings } from "./findings";
 import { colors, hcl } from "./hcl";
+import type { Range } from "./range";
 
 const FILE = "file:///main.tf";
 const CAPABILITIES = {
@@ -20,11 +21,6 @@ const CAPABILITIES = {
 };
 
 const undoHistory = new Compartment();
-
-export interface Range {
-  from: number;
-  to: number;
-}
 
 export function createEditor(parent: HTMLElement, doc: string, worker: Worker, more: Extension): EditorView {
   const client = new LSPClient({

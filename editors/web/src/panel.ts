@@ -6,10 +6,11 @@ import { type Extension, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, type Tooltip, hoverTooltip } from "@codemirror/view";
 import { highlightCode } from "@lezer/highlight";
 import type { CodeAction, Hover, MarkupContent } from "vscode-languageserver-protocol";
-import { type Range, applyEdits } from "./editor";
+import { applyEdits } from "./editor";
 import { isChecked } from "./findings";
 import { colors, hcl } from "./hcl";
 import { patchChildren } from "./patch";
+import type { Range } from "./range";
 import { type StayingIdiom, stayingIdioms } from "./stayingIdioms";
 
 const NOTHING_HERE = "Move the cursor to a splat to see what it means, or to any expression to see its value.";

@@ -3,7 +3,7 @@
 import type { LSPPlugin } from "@codemirror/lsp-client";
 import { StateEffect, StateField } from "@codemirror/state";
 import type * as lsp from "vscode-languageserver-protocol";
-import type { Range } from "./editor";
+import type { Range } from "./range";
 
 export interface StayingIdiom extends Range {
   /** A clause that can follow "because". */
