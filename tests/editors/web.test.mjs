@@ -436,6 +436,29 @@ test("a loop says why it fails, also away from its finding", async () => {
   assert.doesNotMatch(await page.locator("#all").innerText(), /can be written as a splat/);
 });
 
+test("a failure that both a finding and the hover name is shown once", async (context) => {
+  const declarations = 'variable "on" { default = false }\nresource "aws_vpc" "main" { count = var.on ? 1 : 0 }';
+  const failure = "Fails when var.on is false";
+  const opened = await openOwnPage(context, linkTo(`${declarations}\noutput "id" { value = aws_vpc.main[0].id }`));
+  await opened.locator("#here button", { hasText: "one(" }).waitFor();
+  await opened.locator(".cm-line", { hasText: "output" }).getByText("0", { exact: true }).hover();
+  const tooltip = await opened.locator(".cm-tooltip .explanation").innerText();
+  assert.equal(tooltip.split(failure).length - 1, 1);
+  await editorOf(opened).press("ControlOrMeta+End");
+  await opened.keyboard.press("ArrowLeft");
+  await opened.keyboard.press("ArrowLeft");
+  await opened.locator(".explained", { hasText: "id" }).waitFor();
+  assert.equal(await timesShown(opened, failure), 1);
+  assert.equal(await opened.locator("#here .sentence").innerText(), "aws_vpc.main has no instances");
+});
+
+test("a hover keeps the sentences that its finding doesn't have", async () => {
+  const disks = 'variable "disks" {\n  type = list(object({ size = number }))\n  default = null\n}';
+  await setText(page, `${disks}\nvar.disks[*].size`);
+  await page.locator("#here .finding", { hasText: "is null" }).waitFor();
+  assert.equal(await page.locator("#here .sentence").innerText(), "The size of each element");
+});
+
 test("values are listed for each instance", async () => {
   await pickExample(page, "See the value in each instance");
   await page.locator("#here pre", { hasText: '["web"] = [80, 443]' }).waitFor();

@@ -183,7 +183,7 @@ function spanning(ranges: Range[]): Range | undefined {
 
 function* messages(view: EditorView, position: number): Generator<HTMLElement> {
   for (const { severity, message, source } of findingsAt(view, position)) {
-    yield element("p", `finding ${severity}`, ...withoutReplacement(message), element("small", "", source!));
+    yield element("p", `finding ${severity}`, ...inline(withoutReplacement(message)), element("small", "", source!));
   }
   for (const { reason } of stayingIdiomsAt(view, position)) {
     yield element("p", "", ...inline(`This old idiom isn't converted automatically, because ${reason}`));
@@ -198,19 +198,20 @@ function* explanation(meaning: Meaning, view: EditorView, position: number, acti
   const menu = menuOf(actions, isWrong);
   const expression = spanning(meaning.range ? [meaning.range, ...found] : found);
   const hasFixes = menu.fixes.length > 0;
+  const shown = { findingTexts: found.map(({ message }) => withoutReplacement(message)), hasMistake, hasFixes };
 
   // Keep the note on a fixable idiom in a tooltip, because a tooltip has no button that shows the modern form.
   const fixableIdioms = hasFixes ? found.filter(({ source }) => source === "legacy-idiom") : [];
   const idioms = [...fixableIdioms, ...stayingIdiomsAt(view, position)];
   if (idioms.length === 0) {
-    yield* facts(meaning, { hasMistake, hasFixes });
+    yield* facts(meaning, shown);
     yield* sections(view, menu, expression).flat();
     return;
   }
   // Put an idiom's first buttons before the facts, because a quoted `count` can fill the panel of a phone.
   const [firstSection = [], ...laterSections] = sections(view, withWarningOnce(menu), expression);
   yield* firstSection;
-  yield* facts(withoutIdiomNote(meaning, idioms), { hasMistake, hasFixes });
+  yield* facts(withoutIdiomNote(meaning, idioms), shown);
   yield* laterSections.flat();
 }
 
@@ -238,11 +239,19 @@ function withoutIdiomNote(meaning: Meaning, idioms: Range[]): Meaning {
   return { ...meaning, sentence, notes };
 }
 
-/** Yields the parts of a hover. `hasMistake` and `hasFixes` say what else the panel shows. */
-function* facts(meaning: Meaning, { hasMistake, hasFixes }: { hasMistake: boolean; hasFixes: boolean }): Generator<HTMLElement> {
+/** What the panel shows besides a hover. */
+interface Shown {
+  findingTexts: string[];
+  hasMistake: boolean;
+  hasFixes: boolean;
+}
+
+/** Yields the parts of a hover. */
+function* facts(meaning: Meaning, { findingTexts, hasMistake, hasFixes }: Shown): Generator<HTMLElement> {
   const { sentence = "", notes = [], code, repair, results = [] } = meaning;
-  if (isSame(meaning) && sentence !== "") {
-    yield element("p", "sentence", ...inline(sentence));
+  const newSentences = withoutFindings(sentence, findingTexts);
+  if (isSame(meaning) && newSentences !== "") {
+    yield element("p", "sentence", ...inline(newSentences));
   } else if (!isSame(meaning) && !hasMistake) {
     // Say what's wrong, because no finding at this position does.
     // For example, the finding of `[for w in x[*].id : w.id]` is at `w.id`, not at `for`.
@@ -265,6 +274,22 @@ function* facts(meaning: Meaning, { hasMistake, hasFixes }: { hasMistake: boolea
     yield element("h2", "", ...inline(repair.label));
     yield element("pre", "", colored(repair.code));
   }
+}
+
+/**
+ * Drops the messages of findings from a hover's sentences, because the panel shows those findings right above.
+ *
+ * A reason after a message stays. For example, "Fails when `var.on` is false: `x` has no instances" keeps its second half.
+ */
+function withoutFindings(sentences: string, findingTexts: string[]): string {
+  const kept = sentences.split(". ").flatMap((sentence) => {
+    if (findingTexts.includes(sentence)) {
+      return [];
+    }
+    const repeated = findingTexts.find((text) => sentence.startsWith(`${text}: `));
+    return repeated ? capitalized(sentence.slice(`${repeated}: `.length)) : sentence;
+  });
+  return kept.join(". ");
 }
 
 interface Menu {
@@ -340,7 +365,7 @@ function* entries(view: EditorView, listed: Diagnostic[]): Generator<HTMLElement
   const items = listed.slice(0, SHOWN_ENTRIES).map(({ from, severity, message }) => {
     const show = (): void => view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
     const line = element("span", "line", `${view.state.doc.lineAt(from).number}`);
-    return element("li", severity, button(view, show, line, element("span", "", ...withoutReplacement(message))));
+    return element("li", severity, button(view, show, line, element("span", "", ...inline(withoutReplacement(message)))));
   });
   yield element("ol", "", ...items);
   if (listed.length > SHOWN_ENTRIES) {
@@ -360,8 +385,8 @@ function verdict(count: number): string {
 }
 
 /** Returns a message without the replacement at its end, which has a button. */
-function withoutReplacement(message: string): Children {
-  return inline(message.replace(/: use `.*$/, ""));
+function withoutReplacement(message: string): string {
+  return message.replace(/: use `.*$/, "");
 }
 
 // ------------------------------------------------------------------------------------ the elements
