@@ -9,11 +9,13 @@ from __future__ import annotations
 from enum import Enum
 
 from splat_ls.hcl.syntax.nodes import Call, Conditional, For, Object, ObjectItem, Tuple
+from splat_ls.hcl.value.value import Tristate
+from splat_ls.lint.fixes.fix import Fix, guess
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
 from splat_ls.terraform.semantic.context import NodeContext
-from splat_ls.terraform.semantic.readers import final_uses, picks_part, uses_across_calls
+from splat_ls.terraform.semantic.readers import direct_uses, final_uses, picks_part, uses_across_calls
 
 
 class Absent(Enum):
@@ -43,6 +45,21 @@ def is_harmless(absent: Absent, value: NodeContext, block: Declaration) -> bool:
         if is_part or not _may_end_at(absent, use):
             return False
     return True
+
+
+def unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
+    """Demotes `fix` to a guess if the fixed expression becomes an argument of a resource or data source.
+
+    The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
+    Every argument counts as possibly required, because the provider tables don't say which ones are.
+    The exceptions are `terraform_data`, which has no required arguments, and code that the plan doesn't reach.
+    """
+    for use in direct_uses(replaced):
+        block = use.placed.blocks[0]
+        has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
+        if has_provider and use.consumer is None and use.in_plan.guard.reach is not Tristate.NO:
+            return guess(fix, remark="")
+    return fix
 
 
 def _is_passed_on(absent: Absent, use: NodeContext) -> bool:

@@ -29,8 +29,8 @@ from splat_ls.hcl.syntax.nodes import (
 )
 from splat_ls.hcl.syntax.unparse import keeps_comments
 from splat_ls.hcl.value.type import Kind
-from splat_ls.hcl.value.value import Tristate, Value
-from splat_ls.lint.fixes.absent_values import Absent, is_harmless
+from splat_ls.hcl.value.value import Value
+from splat_ls.lint.fixes.absent_values import Absent, is_harmless, unless_required
 from splat_ls.lint.fixes.fix import Caveat, Fix, WhileOff, as_unsafe, guess
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
 from splat_ls.lint.fixes.off_labels import fails_in_any_plan, is_caught, is_off, labeled, labeled_index, may_be_guarded
@@ -42,7 +42,7 @@ from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import direct_uses, is_opaque
+from splat_ls.terraform.semantic.readers import is_opaque
 from splat_ls.terraform.semantic.references import BlockReference, block_reference, trigger_reference
 
 _MAX_OPTIONAL_ITEMS: Final = 40
@@ -78,25 +78,8 @@ def optional_instance_fixes(reference: BlockReference) -> Iterator[Fix | None]:
     for _, fix in sorted(candidates, key=itemgetter(0)):
         yield fix
     if reference.lacks_index and template_uses(context):
-        yield guess(
-            _labeled(replace_node(context, _as_splat(reference)), WhileOff.EMPTY, reference),
-            "if the template takes a list",
-        )
-
-
-def unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
-    """Demotes `fix` to a guess if the fixed expression becomes an argument of a resource or data source.
-
-    The fixed expression may be null, which fails for a required argument, as in `policy_arn = one(x[*].arn)`.
-    Every argument counts as possibly required, because the provider tables don't say which ones are.
-    The exceptions are `terraform_data`, which has no required arguments, and code that the plan doesn't reach.
-    """
-    for use in direct_uses(replaced):
-        block = use.placed.blocks[0]
-        has_provider = block.type in ("resource", "data", "ephemeral") and block.labels[:1] != ("terraform_data",)
-        if has_provider and use.consumer is None and use.in_plan.guard.reach is not Tristate.NO:
-            return guess(fix, remark="")
-    return fix
+        splat = _labeled(replace_node(context, _as_splat(reference)), WhileOff.EMPTY, reference)
+        yield guess(splat, "if the template takes a list")
 
 
 def index_edits(attribute: AttributeContext, block: Declaration) -> Iterator[TextEdit]:
