@@ -13,6 +13,7 @@ from splat_ls.base.record import Record
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.fixes.first_move import CountChange, FirstMove, first_move, move_edit, own_moves
+from splat_ls.lint.fixes.fix import MAX_LINE
 from splat_ls.lint.fixes.formatting import keep_formatted
 from splat_ls.lint.fixes.optional_instance import index_edits
 from splat_ls.lint.heuristics.switches import is_on, is_switch
@@ -41,7 +42,10 @@ class SameCount(Record):
 
     @property
     def title(self) -> str:
-        return f"Give this block the same `count` as `{self.source.address}` (both are destroyed while off)"
+        title = "Give this block the same `count` as `{}` (both are destroyed while off)"
+        whole = title.format(self.source.address)
+        # Cut the type of a long address, because an editor would cut the warning instead.
+        return whole if len(whole) <= MAX_LINE else title.format(f"….{self.source.block.labels[-1]}")
 
     @property
     def note(self) -> str:

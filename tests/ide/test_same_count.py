@@ -163,3 +163,10 @@ def test_a_provider_is_found_behind_many_paths_of_calls():
         files[f"level{level}/main.tf"] = 'variable "zone" { default = "" }\n' + "".join(calls)
     assert same_count({**files, "level30/main.tf": ""})
     assert not same_count({**files, "level30/main.tf": 'provider "aws" {}\n'})
+
+
+def test_a_long_address_leaves_room_for_the_warning():
+    kind = "aws_s3_bucket_server_side_encryption_configuration"
+    source = f'resource "{kind}" "x" {{\n  {SWITCH}\n}}\n'
+    action = same_count(files_with(READER.replace("X", f"{kind}.x"), source))
+    assert action.title == "Give this block the same `count` as `….x` (both are destroyed while off)"

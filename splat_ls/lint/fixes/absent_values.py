@@ -10,7 +10,7 @@ from enum import Enum
 
 from splat_ls.hcl.syntax.nodes import Call, Conditional, For, Object, ObjectItem, Tuple
 from splat_ls.hcl.value.value import Tristate
-from splat_ls.lint.fixes.fix import Fix, guess
+from splat_ls.lint.fixes.fix import Applicability, Fix, guess
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.terraform.index.declaration import Declaration
 from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
@@ -27,24 +27,33 @@ class Absent(Enum):
         tolist tomap toset"""
 
 
-def is_harmless(absent: Absent, value: NodeContext, block: Declaration) -> bool:
-    """Returns whether the node `value` only reaches listed places, if it's `absent` while `block` is off.
+def applicability_of(absent: Absent, value: NodeContext, block: Declaration) -> Applicability:
+    """Returns who may apply a fix that makes the node `value` `absent` while `block` is off."""
 
-    Null may end in an output. An empty list may also be counted, searched, or be a block's argument.
-    Either may reach any reader that's off together with `block`, because that reader never gets it.
-    """
+    def is_whole(use: NodeContext) -> bool:
+        return use.contains(value) or not picks_part(use)
 
-    def passes_on(use: NodeContext) -> bool:
-        return (use.contains(value) or not picks_part(use)) and _is_passed_on(absent, use)
-
+    applicability = Applicability.UNSAFE
     find_uses = final_uses if absent is Absent.NULL else uses_across_calls
-    for use in find_uses(value, passes_on):
-        if use.module is value.module and is_on(use, block):
+    for use in find_uses(value, lambda use: is_whole(use) and _is_passed_on(absent, use)):
+        is_here = use.module is value.module
+        if is_here and is_on(use, block):
+            continue  # A reader that's off together with `block` never gets the value.
+        if not is_whole(use):
+            return Applicability.MANUAL
+        # The output of a called module doesn't count, because this module may go on to join that output.
+        if is_here and use.consumer is None and use.placed.blocks[-1].type == "output":
             continue
-        is_part = picks_part(use) and not use.contains(value)
-        if is_part or not _may_end_at(absent, use):
-            return False
-    return True
+        if absent is Absent.NULL:
+            return Applicability.MANUAL
+        if use.is_for_each or use.consuming_function in ("contains", "length"):
+            continue
+        if use.consumer or use.placed.blocks[0].type not in REPEATED_BLOCKS:
+            return Applicability.MANUAL
+        # Only an author who has just added the `count` wants an empty argument.
+        # For example, a firewall rule without targets applies to all hosts.
+        applicability = Applicability.UPDATE
+    return applicability
 
 
 def unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:
@@ -73,11 +82,3 @@ def _is_passed_on(absent: Absent, use: NodeContext) -> bool:
         case Call(name=name):
             return name in absent.value.split()
     return False
-
-
-def _may_end_at(absent: Absent, use: NodeContext) -> bool:
-    if use.consumer:
-        return absent is Absent.EMPTY and use.consuming_function in ("contains", "length")
-    if use.placed.blocks[-1].type == "output":
-        return True
-    return absent is Absent.EMPTY and use.placed.blocks[0].type in REPEATED_BLOCKS

@@ -30,8 +30,8 @@ from splat_ls.hcl.syntax.nodes import (
 from splat_ls.hcl.syntax.unparse import keeps_comments
 from splat_ls.hcl.value.type import Kind
 from splat_ls.hcl.value.value import Value
-from splat_ls.lint.fixes.absent_values import Absent, is_harmless, unless_required
-from splat_ls.lint.fixes.fix import Caveat, Fix, WhileOff, as_unsafe, guess
+from splat_ls.lint.fixes.absent_values import Absent, applicability_of, unless_required
+from splat_ls.lint.fixes.fix import Applicability, Caveat, Fix, WhileOff, as_unsafe, guess, with_applicability
 from splat_ls.lint.fixes.nulls import null_fails_at, template_uses
 from splat_ls.lint.fixes.off_labels import fails_in_any_plan, is_caught, is_off, labeled, labeled_index, may_be_guarded
 from splat_ls.lint.fixes.replace import replace_node, with_replaced, without_brackets
@@ -151,9 +151,12 @@ def _without_brackets(reference: BlockReference) -> Fix | None:
     """Returns the fix that writes `[x.id]` as `x[*].id`."""
     context = reference.context
     fix = _labeled(without_brackets(context, _as_splat(reference)), WhileOff.EMPTY, reference)
-    if fix and is_harmless(Absent.EMPTY, context.outer.parent, reference.block):
-        return as_unsafe(fix)
-    return fix
+    return fix and with_applicability(fix, applicability_of(Absent.EMPTY, context.outer.parent, reference.block))
+
+
+def _rank_of_null(null: NodeContext, block: Declaration) -> _Rank:
+    is_wanted = applicability_of(Absent.NULL, null, block) is Applicability.UNSAFE
+    return _Rank.WORKS_WHILE_OFF if is_wanted else _Rank.DOUBTFUL
 
 
 def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
@@ -236,9 +239,8 @@ def _or_null(reference: BlockReference) -> Iterator[_Ranked]:
     if not _takes_null(whole) or isinstance(whole.consumer, Call | Conditional | Binary):
         return
     fix = _labeled(_behind_condition(reference, whole, otherwise="null"), WhileOff.NULL, reference)
-    rank = _Rank.WORKS_WHILE_OFF if is_harmless(Absent.NULL, whole, reference.block) else _Rank.DOUBTFUL
     # Keep this fix out of the message for `x[0].id`, because the message then says which block has no instance.
-    yield rank, fix if reference.lacks_index else guess(fix, remark="")
+    yield _rank_of_null(whole, reference.block), fix if reference.lacks_index else guess(fix, remark="")
 
 
 def _is_built_from_one_value(part: NodeContext) -> bool:
@@ -263,7 +265,7 @@ def _as_one(reference: BlockReference) -> Iterator[_Ranked]:
     """Yields the fix that writes `one(x[*].id)`, and its older form for a module that can't use `one`."""
     context = reference.context
     fixes = [_repair(reference, context, f"one({_as_splat(reference)})")]
-    rank = _Rank.WORKS_WHILE_OFF if is_harmless(Absent.NULL, context, reference.block) else _Rank.DOUBTFUL
+    rank = _rank_of_null(context, reference.block)
     # In code that works, `one` is only automatic for a string, number or bool.
     # The reason is that one sensitive part makes the whole result of `one` sensitive.
     # For example, an output may show the `host` of `x[0].login`, but not that of `one(x[*].login)`.

@@ -49,7 +49,7 @@ def titles(text, source=RESOURCE):
         (LOCAL + OUTPUT % "local.a", "X.id", "one(X[*].id)"),
         (LOCAL + OUTPUT % "length(local.a)", "[X.id]", "X[*].id"),
         (LOCAL + SAME_SWITCH % 'join(",", local.a)', "[X.id]", "X[*].id"),
-        (CALL + CHILD_OUTPUT % "var.ids", "[X.id]", "X[*].id"),
+        (CALL + CHILD_OUTPUT % "length(var.ids)", "[X.id]", "X[*].id"),
         # The author has to decide what these get while `X` is off.
         (SINGLE, "X.id", None),
         (SINGLE, "{ id = X.id }", None),
@@ -65,6 +65,7 @@ def titles(text, source=RESOURCE):
         (OUTPUT, 'join(",", [for id in [X.id] : upper(id)])', None),
         (OUTPUT, '"%{for id in [X.id]}${id}%{endfor}"', None),
         (CALL + CHILD_OUTPUT % 'join(",", var.ids)', "[X.id]", None),
+        (CALL + OUTPUT % 'join(",", module.a.a)' + CHILD_OUTPUT % "var.ids", "[X.id]", None),
         (LOCAL + OUTPUT % 'try(local.a, "none")', "X.id", None),
         (LOCAL + OUTPUT % 'try(local.a, { id = "none" })', "tomap({ id = X.id })", None),
         (LOCAL + OUTPUT % "local.a[0]", 'concat([X.id], ["vpn"])', None),
@@ -83,6 +84,17 @@ def test_bulk_edits(splat_ls, reader, old, new):
     splat_ls("fix --unsafe")
     assert short(splat_ls.read("main.tf")) == expected
     assert splat_ls("check").status == (0 if new else 1)
+
+
+@pytest.mark.parametrize("use", ["%s", "toset(%s)", 'formatlist("%%s", %s)', "[for id in %s : id]"])
+def test_only_the_update_gives_a_resource_an_empty_list(splat_ls, use):
+    reader = f'resource "aws_instance" "a" {{\n  vpc_security_group_ids = {use}\n}}\n'
+    files = files_with(reader % "[X.id]")
+    update = broken_references(module_of(files), "terraform_data.x", tests={})
+    assert short(apply_edits(files["main.tf"], update.edits["main.tf"])) == reader % "X[*].id"
+    splat_ls.write(files)
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == files["main.tf"]
 
 
 @pytest.mark.parametrize(
@@ -194,6 +206,7 @@ LIST = "Use `X[*].id` (a list)"
         (OUTPUT % "X[0].id" + OFF_IN_DEV, [NULL]),
         (OUTPUT % "upper(X.id[0])", [FAILS]),
         (OUTPUT % "upper(X[*].id)", [FAILS]),
+        (OUTPUT % "X[*].id[0]", [FAILS, "Use `(X[*].id)[0]` (fails while off)", NULL]),
         # These readers never see `X` off, or `try` catches the index.
         (OUTPUT % 'var.on ? X.id : ""', ["Use `X[0].id`"]),
         (SAME_SWITCH % '"-${X.id}"', ["Use `X[0].id`", "Use `X[count.index].id`"]),
@@ -219,6 +232,12 @@ def test_a_block_that_is_never_off_needs_no_label(reader, count):
         (OUTPUT % "[X[0].id]", ["Use `X.id` (fails while off)", NULL], "[X.id]"),
         (SINGLE % "X[0].id", ["Use `X.id` (fails while off)", NULL], "X.id"),
         (SINGLE % "X[0].id" + "#- terraform.tfvars\non = false\n", [NULL], "X[0].id"),
+        (OUTPUT % "[X[0]]", ["Use `X` (null while off)", "Use `one(X[*])` (null while off)"], "[X[0]]"),
+        (
+            OUTPUT % "jsonencode(X[0])",
+            ["Use `X` (null while off)", "Use `one(X[*])` (null while off)"],
+            "jsonencode(X[0])",
+        ),
         (OUTPUT % 'try(X[0].id, "")', ["Use `X.id`"], 'try(X.id, "")'),
     ],
 )

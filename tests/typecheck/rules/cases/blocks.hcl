@@ -48,7 +48,7 @@ resource "google_container_cluster" "this" {
 module "child" { source = "./child" }
 locals { a = module.child[0].id }
 #>           ^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `module.child` is a single module, so it takes no index
-#> unsafe: Use `module.child.id`
+#> update: Use `module.child.id` (may need a `moved` block)
 #- child/main.tf
 variable "count" { default = 1 }
 output "id" { value = 1 }
