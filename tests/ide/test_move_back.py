@@ -30,6 +30,8 @@ IN_DOUBT = [
     (SINGLE_MODULE, 'output "c" { value = X[1].id }\n'),
     (SINGLE_MODULE, READER % "count = 2"),
     (SINGLE_MODULE, moved("X[1]", "X")),
+    (SINGLE_MODULE, moved('module.old["a"]', "X")),
+    (SINGLE_RESOURCE, moved("terraform_data.old[0]", "X")),
     (SINGLE_MODULE, moved("X[0]", "module.y")),
     (SINGLE_MODULE, MOVE + moved("terraform_data.node", "X[0].terraform_data.node")),
     (SINGLE_MODULE, 'terraform { required_version = "~> 1.0.0" }\n'),
@@ -66,6 +68,17 @@ def test_the_command_waits_for_the_move(splat_ls, source, rest):
     assert ("(may need a `moved` block)" in report) is not is_unneeded
     splat_ls("fix --unsafe")
     assert (".x[0].id" not in splat_ls.read("main.tf")) is is_unneeded
+
+
+@pytest.mark.parametrize(("source", "waits"), [(SINGLE_MODULE, True), (SINGLE_RESOURCE, False)])
+def test_a_computed_index_waits_too(splat_ls, source, waits):
+    splat_ls.write(files_with(READER % "count = 2", source))
+    splat_ls("fix --unsafe")
+    assert ("[count.index]" in splat_ls.read("main.tf")) is waits
+
+
+def test_another_index_of_a_resource_keeps_the_reminder():
+    assert update(files_with(ONE_OUTPUT + 'output "b" { value = X[1].id }\n', SINGLE_RESOURCE)).message
 
 
 def test_the_note_gives_the_block(splat_ls):

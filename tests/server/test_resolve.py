@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 from lsprotocol.types import MessageType
 
@@ -159,6 +161,30 @@ def test_a_callers_move_only_counts_if_it_moves_the_block(editor, tmp_path, move
     caller = {"z/main.tf": 'module "m" { source = "../m" }\n' + moves, "z/override.tf": override}
     write(tmp_path, {**caller, "m/main.tf": OPTIONAL + KEYLESS})
     assert outcome(editor, editor.open("m/main.tf", OPTIONAL + KEYLESS), trigger=1) == expected
+
+
+def test_a_callers_move_counts_before_the_editor_reports_it(editor, tmp_path):
+    call = 'module "m" { source = "../m" }\n'
+    write(tmp_path, {"z/main.tf": call, "m/main.tf": OPTIONAL + KEYLESS})
+    file = editor.open("m/main.tf", OPTIONAL + KEYLESS)
+    write(tmp_path, {"z/main.tf": call + moved("aws_eip.old", "module.m.aws_eip.a")})
+    assert outcome(editor, file, AUTOMATIC) == (True, False)
+    assert "may need a `moved` block" in file.findings[-1]["message"]
+
+
+def test_a_callers_move_counts_while_it_is_being_typed(tmp_path):
+    call = 'module "m" { source = "../m" }\nmoved {\n  from = aws_eip.old\n  to = module.m.aws_eip.b\n}\n'
+    write(tmp_path, {"z/main.tf": call, "m/main.tf": OPTIONAL + KEYLESS})
+    editor = Editor(tmp_path, text_document=RESOLVING)
+    caller = editor.open("z/main.tf", call)
+    file = editor.open("m/main.tf", OPTIONAL + KEYLESS)
+
+    async def ask_before_the_next_check():
+        # In an event loop, the check after an edit waits for its delay.
+        caller.replace("aws_eip.b", "aws_eip.a")
+        return outcome(editor, file, trigger=1)
+
+    assert asyncio.run(ask_before_the_next_check()) == (True, False)
 
 
 @pytest.mark.parametrize("is_caller_open", [False, True])

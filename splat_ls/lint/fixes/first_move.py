@@ -4,7 +4,7 @@ The move is from `x` to `x[0]`, or back. Both engines make it by themselves for 
 that resource. Terraform never does so for a module call, and replaces all resources of the module instead.
 Unless another move contradicts it, the move does no harm if the `count` hasn't changed after all.
 
-Findings, `fix` and the editor's actions all ask `first_move`, so that they can't disagree.
+Findings, `fix` and the editor's actions all ask `first_move`.
 """
 
 from __future__ import annotations
@@ -33,11 +33,11 @@ class CountChange(Enum):
     """What has happened to the `count` of a block. Each value is the move that keeps the block's object."""
 
     ADDED = Move(source=(), target=(FIRST,))
-    REMOVED = Move(source=(FIRST,), target=())
+    REMOVED = Move(source=(FIRST,), target=(), is_from_instance=True)
 
     def addresses(self, block: Declaration) -> list[str]:
         """Returns the `from` and the `to` of the move."""
-        return [block.address + "".join(steps or ()) for steps in self.value]
+        return [block.address + "".join(steps or ()) for steps in (self.value.source, self.value.target)]
 
 
 class FirstMove(Enum):
@@ -72,7 +72,7 @@ def count_change(reference: BlockReference) -> CountChange | None:
     if reference.lacks_index:
         return CountChange.ADDED
     is_single = reference.block.repetition in (Repetition.SINGLE, Repetition.ENABLED)
-    return CountChange.REMOVED if is_single and _reads_first(reference) else None
+    return CountChange.REMOVED if is_single and reference.is_numeric else None
 
 
 def first_move(module: Module, block: Declaration, change: CountChange) -> FirstMove:
@@ -82,14 +82,14 @@ def first_move(module: Module, block: Declaration, change: CountChange) -> First
     moves = own_moves(module, block)
     if change.value in moves:
         return FirstMove.UNNEEDED
+    is_stale = change is CountChange.REMOVED and CountChange.ADDED.value in moves
     moves += [move.after(block.address) for move in module.moves_in_callers]
-    is_named = any(steps is not None for move in moves for steps in move)
+    is_named = not all(move.is_outside for move in moves)
     # A move of the whole module counts too, because the engines don't move a resource's key in the same plan.
     is_in_moved_module = any(move.target == () for move in module.moves_in_callers)
     if block.block.type == "resource" and not is_named and not is_in_moved_module:
         return FirstMove.UNNEEDED
 
-    is_stale = change is CountChange.REMOVED and CountChange.ADDED.value in own_moves(module, block)
     if is_stale:
         moves.remove(CountChange.ADDED.value)
     # Another move from `x`, or one that names an instance of `x`, may contradict the new move.
@@ -103,9 +103,13 @@ def first_move(module: Module, block: Declaration, change: CountChange) -> First
     original = module.without_overrides.declaration(block.address)
     if original is None or original.repetition is not block.repetition:
         return FirstMove.IN_DOUBT
+    if change is CountChange.ADDED:
+        return FirstMove.NEEDED
+    # The engines refuse two moves to one instance. An example of the other move is that from `old[0]` to `x`.
+    if any(move.target == () and move.is_from_instance for move in moves):
+        return FirstMove.IN_DOUBT
     # Another index leaves open which instance stays. Cache the answer, because each reference asks about all others.
-    reads_other = partial(_reads_other_instance, module, block.address)
-    if change is CountChange.REMOVED and module.cached((_reads_other_instance, block.address), reads_other):
+    if module.cached((_reads_other_instance, block.address), partial(_reads_other_instance, module, block.address)):
         return FirstMove.IN_DOUBT
     return FirstMove.STALE if is_stale else FirstMove.NEEDED
 
@@ -128,7 +132,7 @@ def move_edit(
     return edit if edit and edit.path not in skipped_files else None
 
 
-def _reads_first(reference: BlockReference) -> bool:
+def reads_first(reference: BlockReference) -> bool:
     """Returns whether a reference's key is surely 0, as `count.index` is in a block with one instance at most."""
     context = reference.context
     if reference.steps_code(end=reference.at + 1) == "[count.index]":
@@ -138,7 +142,7 @@ def _reads_first(reference: BlockReference) -> bool:
 
 def _reads_other_instance(module: Module, address: str) -> bool:
     references = filter(None, map(block_reference, readers(module, address)))
-    return any(isinstance(other.key, IndexStep | LegacyIndexStep) and not _reads_first(other) for other in references)
+    return any(isinstance(other.key, IndexStep | LegacyIndexStep) and not reads_first(other) for other in references)
 
 
 def _addition(block: Declaration, change: CountChange) -> MoveEdit:

@@ -28,22 +28,29 @@ class Move(NamedTuple):
 
     source: Steps | None
     target: Steps | None
+    is_from_instance: bool = False
+    """Whether the `from` ends in a key, even if that address is outside."""
 
     @classmethod
     def of(cls, block: Block) -> Move:
-        return cls(_steps(block.expression("from")), _steps(block.expression("to")))
+        source = _steps(block.expression("from"))
+        return cls(source, _steps(block.expression("to")), is_from_instance=bool(source and source[-1] in _KEYS))
 
     def after(self, address: str) -> Move:
-        """Returns the steps after `address`. For `x`, a move from `y` to `x[0]` gives `(None, ("[0]",))`."""
-        return Move(*(_after(steps, address) for steps in self))
+        """Returns the steps after `address`. For `x`, a move from `y` to `x[0]` has the target `("[0]",)`."""
+        return self._replace(source=_after(self.source, address), target=_after(self.target, address))
 
     def inside(self, call: str) -> Move:
         """Returns the move as the module that `module.<call>` calls sees it. `()` is that whole module."""
-        return Move(*(_inside(steps, call) for steps in self))
+        return self._replace(source=_inside(self.source, call), target=_inside(self.target, call))
+
+    @property
+    def is_outside(self) -> bool:
+        return self.source is None and self.target is None
 
     @property
     def names_instance(self) -> bool:
-        return any(steps and steps[0] in _KEYS for steps in self)
+        return any(steps and steps[0] in _KEYS for steps in (self.source, self.target))
 
 
 def _after(steps: Steps | None, address: str) -> Steps | None:
