@@ -42,10 +42,10 @@ class SameCount(Record):
 
     @property
     def title(self) -> str:
-        title = "Give this block the same `count` as `{}` (both are destroyed while off)"
-        whole = title.format(self.source.address)
-        # Cut the type of a long address, because an editor would cut the warning instead.
-        return whole if len(whole) <= MAX_LINE else title.format(f"….{self.source.block.labels[-1]}")
+        rest = f"the same `count` as `{self.source.address}` (both are destroyed while off)"
+        title = f"Give this block {rest}"
+        # Make room for a long address, because an editor would cut off the warning.
+        return title if len(title) <= MAX_LINE else f"Add {rest}"
 
     @property
     def note(self) -> str:

@@ -101,7 +101,7 @@ def test_the_update_reverses_the_move_that_came_with_the_count(splat_ls, source)
 
     splat_ls.write(files)
     splat_ls("fix --unsafe")
-    assert "If you've removed a `count`, reverse the move to `" in splat_ls("check main.tf").out
+    assert "If you've removed a `count`, swap `from` and `to` in the `moved` block" in splat_ls("check main.tf").out
 
 
 @pytest.mark.parametrize(

@@ -169,4 +169,4 @@ def test_a_long_address_leaves_room_for_the_warning():
     kind = "aws_s3_bucket_server_side_encryption_configuration"
     source = f'resource "{kind}" "x" {{\n  {SWITCH}\n}}\n'
     action = same_count(files_with(READER.replace("X", f"{kind}.x"), source))
-    assert action.title == "Give this block the same `count` as `….x` (both are destroyed while off)"
+    assert action.title == f"Add the same `count` as `{kind}.x` (both are destroyed while off)"
