@@ -58,26 +58,36 @@ def test_the_idioms_that_stay_are_only_listed_with_unsafe(splat_ls):
     assert "main.tf:3:23: " in splat_ls("fix --select legacy-idiom --unsafe").out
 
 
-def fail_in_search_for_idioms(monkeypatch, error):
-    def search(_tree, _module):
-        raise error
+def fail_in_search_for_idioms(splat_ls, monkeypatch, error):
+    """Writes two modules, and raises `error` when the file with the idiom is opened after the other file's fix.
 
-    monkeypatch.setattr("splat_ls.cli.idiom_lines.idioms_in_file", search)
+    Only the search for idioms opens a file that late. It has to, because `fix` only keeps one module in memory.
+    """
+    splat_ls.write({"a/idiom.tf": MANY + IDIOM, "b/main.tf": MANY + 'output "ids" { value = aws_vpc.a.*.id }\n'})
+    real_open = open
+
+    def failing_open(path, *arguments, **options):
+        if str(path).endswith("idiom.tf") and "[*]" in splat_ls.read("b/main.tf"):
+            raise error
+        return real_open(path, *arguments, **options)
+
+    monkeypatch.setattr("builtins.open", failing_open)
 
 
 @pytest.mark.parametrize("command", ["fix", "fix --unsafe --select legacy-splat,legacy-idiom"])
 def test_ctrl_c_during_the_search_for_idioms_does_not_hide_the_outcome(splat_ls, monkeypatch, command):
-    splat_ls.write({"main.tf": MANY + 'output "ids" { value = aws_vpc.a.*.id }\n'})
-    fail_in_search_for_idioms(monkeypatch, KeyboardInterrupt)
-    assert splat_ls(command).out == "Fixed 1 finding in 1 file.\n"
+    fail_in_search_for_idioms(splat_ls, monkeypatch, KeyboardInterrupt)
+    ran = splat_ls(command)
+    assert ran.out == "Fixed 1 finding in 1 file.\n"
+    assert ran.status != 0
 
 
 def test_a_crash_in_the_search_for_idioms_is_reported_without_repeating_a_warning(splat_ls, monkeypatch):
-    splat_ls.write({"main.tf": BLOCK + IDIOM, "notes.txt": ""})
-    fail_in_search_for_idioms(monkeypatch, KeyError)
-    ran = splat_ls("fix main.tf notes.txt")
+    splat_ls.write({"notes.txt": ""})
+    fail_in_search_for_idioms(splat_ls, monkeypatch, KeyError)
+    ran = splat_ls("fix a b notes.txt")
     assert ran.status == 2
     assert ran.err.splitlines() == [
         "warning: Skipped notes.txt: only .tf, .tofu and test files are checked",
-        "error: main.tf: Not fully checked because of an internal error (KeyError)",
+        "error: a/idiom.tf: Not fully checked because of an internal error (KeyError)",
     ]
