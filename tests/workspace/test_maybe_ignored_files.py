@@ -5,11 +5,11 @@ import gc
 import json
 import subprocess
 import sys
+import tracemalloc
 from pathlib import Path
 
 import pytest
 
-from splat_ls.workspace.walk import Listing
 from tests.server.reference_updates import AUTOMATIC, BLOCK, IDS, IPS, RESOLVING
 from tests.support.editor import Editor
 from tests.support.folders import git, write
@@ -299,12 +299,20 @@ def test_a_named_file_with_only_a_manual_fix_needs_no_git(splat_ls, monkeypatch)
     assert commands == []
 
 
-def test_the_server_keeps_no_listing_after_a_light_bulb(tmp_path):
-    def count_listings():
+def memory_kept_after_light_bulb(file):
+    tracemalloc.start()
+    try:
+        assert file.actions(OLD.index(".*"), triggerKind=AUTOMATIC)
         gc.collect()
-        return sum(isinstance(value, Listing) for value in gc.get_referents(*gc.get_objects()))
+        return tracemalloc.get_traced_memory()[0]
+    finally:
+        tracemalloc.stop()
 
-    file = Editor(tmp_path).open("main.tf", OLD)
-    before = count_listings()
-    assert file.actions(OLD.index(".*"), triggerKind=AUTOMATIC)
-    assert count_listings() <= before
+
+def test_the_memory_for_a_light_bulb_does_not_grow_with_the_repository(tmp_path):
+    editor = Editor(tmp_path)
+    memory_kept_after_light_bulb(editor.open("first/main.tf", OLD))  # Fills the caches that all files share.
+    in_small_repository = memory_kept_after_light_bulb(editor.open("second/main.tf", OLD))
+    write(tmp_path, {f"other/{number}.tf": "" for number in range(1000)})
+    in_large_repository = memory_kept_after_light_bulb(editor.open("third/main.tf", OLD))
+    assert in_large_repository < 2 * in_small_repository
