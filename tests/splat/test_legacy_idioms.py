@@ -10,6 +10,7 @@ DECLARATIONS = """
 variable "on" { default = true }
 variable "id" { type = string }
 variable "token" { sensitive = true }
+variable "items" { type = list(any) }
 variable "hosts" { type = list(object({ name = string })) }
 resource "aws_vpc" "a" { count = var.on ? 1 : 0 }
 resource "aws_vpc" "b" { count = var.on ? 0 : 1 }
@@ -42,7 +43,10 @@ COUNTED = 'resource "aws_eip" "counted" {\n  count = %s != null ? 1 : 0\n}\n'
 CALL = 'module "m" {\n  source = "./%s"\n  id     = %%s\n}\n'
 JOIN = 'join("", aws_vpc.a[*].id)'
 TRY = 'try(aws_vpc.a[0].id, "")'
+FLAG = "concat(aws_vpc.a[*].enable_dns_support, [false])[0]"
 OWN_ELEMENT = "element(aws_subnet.two[*].id, count.index)"
+OTHER_COUNT = "It's only rewritten if the splat reads a block with the same `count` expression as this one"
+NOT_DIRECT = "It's only rewritten if the splat reads a `resource` or `data` block directly"
 
 
 def fixed(splat_ls, text, files=None):
@@ -90,6 +94,7 @@ def test_what_an_idiom_becomes(splat_ls, old, new, star):
         # The value could change.
         'join("", aws_subnet.two[*].id)',
         'join("", aws_vpc.a[*].id, aws_vpc.b[*].id)',
+        'join("", aws_vpc.a[*].id, ["a"])',
         'join("", aws_vpc.a[*].enable_dns_support)',
         'join("", other_thing.a[*].project_id)',
         'element(concat(aws_vpc.a[*].id, ["a", "b"]), 1)',
@@ -148,12 +153,20 @@ def test_what_stays(splat_ls, code):
         (CALL % "stores", JOIN, TRY),
         (CALL % "stores" % '{ id = %s, name = "a" }', JOIN, TRY),
         (OUTPUT % 'var.on ? [%s] : ["a"]', JOIN, TRY),
+        (OUTPUT % "var.on ? %s : true", FLAG, "try(aws_vpc.a[0].enable_dns_support, false)"),
+        (OUTPUT % '[for host in var.hosts : %s if host.name != ""]', JOIN, TRY),
+        (OUTPUT % 'flatten([%s, ["a"]])', "element(aws_vpc.a[*].id, 0)", "aws_vpc.a[0].id"),
+        (OUTPUT % "[%s, aws_vpc.b[0].id]", JOIN, TRY),
+        ("locals { a = %s }\n" + OUTPUT % 'try(local.a.id, "none")', JOIN, TRY),
         ("locals { a = [%s] }\n" + OUTPUT % "[for id in local.a : upper(id)]", JOIN, TRY),
         ('check "x" {\n  assert {\n    condition = %s != ""\n  }\n}\n', JOIN, TRY),
         (RESOURCE % "count = 2\n  name = %s", OWN_ELEMENT, "aws_subnet.two[count.index].id"),
+        (RESOURCE % "count = length(aws_subnet.two)\n  name = %s", OWN_ELEMENT, "aws_subnet.two[count.index].id"),
         (RESOURCE % "count = 2\n  name = %s", OWN_ELEMENT.replace("t.i", "t . i"), "aws_subnet.two[count.index].id"),
         ('resource "terraform_data" "x" { input = %s }\n' + COUNTED % "length(terraform_data.x.id)", JOIN, TRY),
         ('terraform { required_version = "~> 0.12.6" }\n' + OUTPUT, JOIN, TRY),
+        ('terraform { required_version = "0.12.19" }\n' + OUTPUT, "element(aws_vpc.a[*].id, 0)", "aws_vpc.a[0].id"),
+        (OUTPUT % "concat(aws_subnet.two[*].id, [%s])[0]", JOIN, TRY),
     ],
 )
 def test_what_each_place_gets(splat_ls, place, old, new):
@@ -167,6 +180,7 @@ def test_what_each_place_gets(splat_ls, place, old, new):
         f'data "aws_eip" "x" {{\n  count = 2\n  name = {OWN_ELEMENT}\n}}\n',
         WITH_A % 'connection {\nhost = join("", aws_eip.x[*].id)\n}',
         f'provider "aws" {{\n  profile = {JOIN}\n}}\n',
+        RESOURCE % "depends_on = [element(aws_vpc.a[*].id, 0)]",
         COUNTED % JOIN,
         f"locals {{\n  a = {JOIN}\n  b = local.a\n}}\n" + COUNTED % "local.b",
         f'resource "terraform_data" "x" {{ input = {JOIN} }}\n' + COUNTED % "terraform_data.x.input",
@@ -182,6 +196,83 @@ def test_what_each_place_gets(splat_ls, place, old, new):
 )
 def test_places_that_stay(splat_ls, text):
     assert fixed(splat_ls, text) == text
+
+
+def listed_reasons(splat_ls, text, files=None):
+    """Returns why each idiom in `text` stays. The command must leave `text` as it is."""
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text, **(files or {})})
+    ran = splat_ls(FIX)
+    assert ran.status == 0
+    assert splat_ls.read("main.tf") == text
+    return [line.split(": ", 1)[1] for line in ran.out.splitlines() if line.startswith("main.tf:")]
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "(aws_vpc.a[*].id)[0]",
+        "join(var.id, aws_vpc.a[*].id)",
+        'join(",", aws_subnet.two[*].id)',
+        'concat(["a"], aws_vpc.a[*].id)[0]',
+    ],
+)
+def test_ordinary_code_is_not_called_an_idiom(splat_ls, code):
+    assert listed_reasons(splat_ls, OUTPUT % code) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (OUTPUT % "concat(aws_vpc.a[*].tags, [null])[0]", "`try` could make the whole list or map unknown in a plan"),
+        (OUTPUT % "concat(var.items[*], [null])[0]", "`try` could make a whole list or map unknown, and splat-ls"),
+        (OUTPUT % f"[\n    {JOIN},\n    var.,\n  ]", "The code around it has a syntax error"),
+        (OUTPUT % 'join("", ephemeral.other_secret.a[*].id)', NOT_DIRECT),
+        (
+            'resource "aws_eip" "a" {\n  count = 1\n  for_each = {}\n}\n' + OUTPUT % "element(aws_eip.a[*].id, 0)",
+            "The splat's source isn't known to be a list",
+        ),
+        (
+            'resource "aws_vpc" "cut" {\n  count = var.\n}\n' + OUTPUT % "element(aws_vpc.cut[*].id, count.index)",
+            OTHER_COUNT,
+        ),
+        (f'provider "aws" {{\n  count = 3\n  profile = {OWN_ELEMENT}\n}}\n', "`aws_subnet.two` has fewer instances"),
+        (RESOURCE % f"count = 1 + 1\n  name = {OWN_ELEMENT}", OTHER_COUNT),
+        (WITH_A % "name = element(module.remote[*].id, count.index)", NOT_DIRECT),
+        (
+            f'locals {{ a = {JOIN} }}\nprovider "aws" {{ allowed_account_ids = flatten([local.a]) }}\n',
+            "`provider` reads it, and may need its type in the plan",
+        ),
+    ],
+)
+def test_why_an_idiom_stays(splat_ls, text, expected):
+    (reason,) = listed_reasons(splat_ls, text)
+    assert reason.startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("source", "says_several"),
+    [
+        ('[{ id = "a" }, { id = "b" }]', True),
+        ('[{ id = "a" }]', False),
+        ('sensitive([{ id = "a" }, { id = "b" }])', False),
+    ],
+)
+def test_a_reason_only_states_a_length_that_is_true_and_no_secret(splat_ls, source, says_several):
+    (reason,) = listed_reasons(splat_ls, OUTPUT % f'join("", {source}[*].id)')
+    assert reason.startswith("The list has several elements") is says_several
+
+
+def test_code_that_is_only_an_idiom_with_an_override_stays(splat_ls):
+    text = (
+        'locals { size = 2 }\nresource "aws_eip" "a" { count = local.size }\n' + OUTPUT % 'join(",", aws_eip.a[*].id)'
+    )
+    (reason,) = listed_reasons(splat_ls, text, {"override.tf": "locals { size = 1 }\n"})
+    assert reason.startswith("A rewrite would rely on an override file")
+
+
+def test_the_reason_names_the_block_that_an_override_changes(splat_ls):
+    override = {"override.tf": RESOURCE % "count = 4"}
+    assert listed_reasons(splat_ls, WITH_A % f"name = {JOIN}", override) == ["An override file changes `aws_eip.x`"]
 
 
 @pytest.mark.parametrize(

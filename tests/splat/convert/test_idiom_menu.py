@@ -7,6 +7,7 @@ from tests.support.rewrites import menu
 FILES = {
     "main.tf": """
 variable "on" { type = bool }
+variable "items" { type = list(any) }
 variable "hosts" { type = list(object({ name = string, port = number })) }
 resource "aws_vpc" "a" { count = var.on ? 1 : 0 }
 resource "aws_vpc" "two" { count = 2 }
@@ -37,8 +38,10 @@ def titles(text):
         OUTPUT % f'var.on ? {JOIN} : "none"',
         OUTPUT % f'coalesce({JOIN}, "none")',
         OUTPUT % f"jsonencode({{ id = {JOIN} }})",
+        OUTPUT % f'merge({{ id = {JOIN} }}, {{ name = "a" }})',
         f"locals {{ id = {JOIN} }}\n" + OUTPUT % "local.id",
         CALL % "stores" % JOIN,
+        CALL % "requires" % f'coalesce({JOIN}, "none")',
     ],
 )
 def test_one_comes_second(text):
@@ -90,6 +93,17 @@ def test_one_is_not_offered_where_null_would_fail_or_change_a_test(text):
             '$0concat(var.hosts[*].port, [""])[0]',
             [f'`try(var.hosts[0].port, "")` ({UNKNOWN})'],
         ),
+        (
+            '$0concat(var.items[*].id, [""])[0]',
+            [f'`try(var.items[0].id, "")` ({UNKNOWN})'],
+        ),
+        (
+            '$0concat(aws_vpc.a[*].id, other_thing.a[*].id, [""])[0]',
+            [f'`try(aws_vpc.a[0].id, other_thing.a[0].id, "")` ({UNKNOWN})'],
+        ),
+        # These elements may not be strings.
+        ('$0join("", other_thing.a[*].zone)', []),
+        ('$0concat([{ a = "x" }, { a = ["y"] }][*].a, [""])[0]', []),
         # `concat` turns these ports into strings.
         ('$0concat(var.hosts[*].port, tolist([""]))[0]', []),
         ("$0concat(var.hosts[*].port, var.hosts[*].name)[0]", []),
@@ -113,6 +127,10 @@ def test_a_resource_that_only_exists_with_the_block_needs_no_fallback_or_label()
         ),
         (OUTPUT % "$0element(var.hosts[*].name, 0)", "`var.hosts[0].name` (check the plan)"),
         (OUTPUT % "$0element(aws_vpc.a[*], 0)", "`aws_vpc.a[0]` (check the plan)"),
+        (
+            'resource "aws_eip" "x" { name = $0concat(var.hosts[*].name, [""])[0] }\n',
+            f'`try(var.hosts[0].name, "")` ({UNKNOWN})',
+        ),
         ('provider "aws" { profile = $0element(aws_vpc.a[*].id, 0) }', "`aws_vpc.a[0].id` (check the plan)"),
         (OUTPUT % "$0element(aws_vpc.a[*].added_next_year, 0)", "`aws_vpc.a[0].added_next_year` (can fail `validate`)"),
         (
