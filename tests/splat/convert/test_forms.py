@@ -357,6 +357,12 @@ def test_an_untyped_variable_that_is_null_by_default_may_be_one_value():
     ]
 
 
+def test_a_list_that_is_null_by_default_gets_no_null_check_because_its_splat_fails_too():
+    variable = 'variable "sites" {\n  type    = list(object({ id = string }))\n  default = null\n}\n'
+    converted, _ = rewrites(LOCAL % 'try(var.sites[$0*].id, ["none"])', {"main.tf": variable})
+    assert converted[0] == LOCAL % 'try([for site in var.sites : site.id], ["none"])'
+
+
 def test_a_splat_converts_next_to_a_broken_line():
     first, *_ = menu(LOCAL % "[\n    var.any[$0*],\n    var.,\n  ]", FILES)
     assert (first.title, first.disabled) == (

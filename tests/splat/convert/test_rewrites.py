@@ -18,6 +18,8 @@ resource "terraform_data" "switch" {
 }
 """
 DECLARATIONS = """
+variable "untyped" {}
+variable "number" { type = number }
 variable "disks" { type = list(object({ size = number })) }
 variable "login" {
   type      = object({ host = string, password = string })
@@ -81,6 +83,7 @@ def titles(marked):
         ("local.db[$0*].host", "Convert to a null check (makes the result sensitive)"),
         ("local.db.$0*.host[0]", "Convert to a null check (makes the result sensitive)"),
         ("var.login[$0*].host", "Convert to a null check"),
+        ("[{ password = var.login.password, port = 80 }][$0*].port", "Convert to a `for` expression"),
         (
             "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].id : null",
             "Convert to `one(aws_subnet.switch[*].id)`",
@@ -125,6 +128,7 @@ def test_no_rewrite_adds_one_where_the_release_lacks_it(constraints, is_offered)
         "local.nested[$0*].size",
         "[$0for disk in var.disks : disk.sise]",
         "$0element(var.disks[*].sise, 0)",
+        "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[0].idd : null",
         "aws_subnet.keyed[$0*].id",
     ],
 )
@@ -151,6 +155,7 @@ def test_none_for_code_that_fails(marked):
         "$0element(toset(var.disks)[*].size, 0)",
         "$0length(aws_subnet.two) > 0 ? aws_subnet.two[0].id : null",
         "$0length(var.untyped) > 0 ? var.untyped[0].id : null",
+        "$0length(var.untyped.ids) > 0 ? var.untyped.ids[0] : null",
         '$0length(aws_subnet.switch) > 0 ? "on" : null',
         "$0length(aws_subnet.switch) > 0 ? aws_subnet.two[0].id : null",
         "$0length(aws_subnet.switch) > 0 ? aws_subnet.switch[var.number].id : null",
