@@ -200,7 +200,7 @@ def test_places_that_stay(splat_ls, text):
 
 def listed_reasons(splat_ls, text, files=None):
     """Returns why each idiom in `text` stays. The command must leave `text` as it is."""
-    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text, **(files or {})})
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": text, **CHILDREN, **(files or {})})
     ran = splat_ls(FIX)
     assert ran.status == 0
     assert splat_ls.read("main.tf") == text
@@ -268,6 +268,12 @@ def test_code_that_is_only_an_idiom_with_an_override_stays(splat_ls):
     )
     (reason,) = listed_reasons(splat_ls, text, {"override.tf": "locals { size = 1 }\n"})
     assert reason.startswith("A rewrite would rely on an override file")
+
+
+def test_the_readers_in_a_module_count_even_if_an_override_changes_its_call(splat_ls):
+    text = f"locals {{ a = {JOIN} }}\n" + CALL % "flattens" % "local.a"
+    (reason,) = listed_reasons(splat_ls, text, {"override.tf": 'module "m" { count = 1 }\n'})
+    assert reason == "`output.ids` reads it, and may need its type in the plan"
 
 
 def test_the_reason_names_the_block_that_an_override_changes(splat_ls):
