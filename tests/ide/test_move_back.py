@@ -86,6 +86,13 @@ def test_the_note_gives_the_block(splat_ls):
     assert "a `moved` block with `from = module.x[0]` and `to = module.x` to avoid" in splat_ls("check").out
 
 
+def test_opentofu_moves_a_module_with_enabled_by_itself(splat_ls):
+    splat_ls.write(files_with(ONE_OUTPUT, MODULE.replace(SWITCH, "lifecycle { enabled = var.on }")))
+    report = splat_ls("check").out
+    assert "takes no index" in report
+    assert "moved" not in report
+
+
 def test_a_data_source_has_nothing_to_move(splat_ls):
     splat_ls.write({"main.tf": 'data "other_thing" "a" {}\noutput "a" { value = data.other_thing.a[0].id }\n'})
     assert "moved" not in splat_ls("check").out

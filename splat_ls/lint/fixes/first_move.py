@@ -87,7 +87,9 @@ def first_move(module: Module, block: Declaration, change: CountChange) -> First
     is_named = not all(move.is_outside for move in moves)
     # A move of the whole module counts too, because the engines don't move a resource's key in the same plan.
     is_in_moved_module = any(move.target == () for move in module.moves_in_callers)
-    if block.block.type == "resource" and not is_named and not is_in_moved_module:
+    # OpenTofu moves a module call by itself too, and only OpenTofu has `enabled`.
+    is_implied = block.block.type == "resource" or block.repetition is Repetition.ENABLED
+    if is_implied and not is_named and not is_in_moved_module:
         return FirstMove.UNNEEDED
 
     if is_stale:

@@ -61,7 +61,7 @@ class _Rank(IntEnum):
     GUARDED_INDEX = auto()
     WORKS_WHILE_OFF = auto()
     INDEX = auto()
-    DOUBTFUL = auto()  # The fix may change the value while `x` is on, or gives a null that few authors want.
+    DOUBTFUL = auto()  # The fix may change the value while `x` is on, or gives what few authors want.
     FAILING_INDEX = auto()
 
 
@@ -138,8 +138,10 @@ def _fixes_for_off(reference: BlockReference) -> Iterable[_Ranked]:
         return []
     if isinstance(context.consumer, Tuple):
         fix = _as_optional_item(reference, context.consumer)
-        label = WhileOff.EMPTY if context.outer.parent.consuming_function == "flatten" else WhileOff.OMITTED
-        return [(_Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
+        function = context.outer.parent.consuming_function
+        label = WhileOff.EMPTY if function == "flatten" else WhileOff.OMITTED
+        # A joined list is often one string, which an omitted item breaks. An example is `join("", [x.arn, "/*"])`.
+        return [(_Rank.DOUBTFUL if function == "join" else _Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
     if context.consuming_function == "concat" or context.consuming_loop or context.is_dynamic_for_each:
         return _or_empty(reference)
     if _takes_null(context):

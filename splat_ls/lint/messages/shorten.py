@@ -37,9 +37,8 @@ def shortened(new: str, old: str, width: int, address: str = "") -> str:
     parts = [span for span in _cuttable_parts(new) if _MIN_PART <= span.end - span.start < len(new)]
     parts.sort(key=lambda span: span.end - span.start, reverse=True)
     old_parts = [span for span in parts if new[span.start : span.end] in unchanged]
-    if address and address in new:
-        end = new.index(address) + len(address)
-        names = Span(end - len(address), end), Span(new.rindex(".", 0, end) + 1, end)
+    if found := address and re.search(rf"(?<![\w.-]){re.escape(address)}(?![\w-])", new):
+        names = Span(*found.span()), Span(new.rindex(".", 0, found.end()) + 1, found.end())
         for name, spans in product(names, (old_parts, parts)):
             code = _without_parts(new, [([span for span in spans if not span.touches(name)], width)])
             if len(code) <= width + _ROOM_FOR_NAME:

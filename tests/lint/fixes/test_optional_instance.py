@@ -203,6 +203,7 @@ LIST = "Use `X[*].id` (a list)"
             [FAILS, 'Use `length(X) > 0 ? "-${…[0].id}" : null` for the whole string (null while off)'],
         ),
         (SINGLE % '["id-${X.id}"]' + OFF_IN_DEV, [FAILS]),
+        (OUTPUT % 'join("", [X.id, "/*"])', [FAILS]),
         (OUTPUT % "X[0].id" + OFF_IN_DEV, [NULL]),
         (OUTPUT % "upper(X.id[0])", [FAILS]),
         (OUTPUT % "upper(X[*].id)", [FAILS]),
@@ -229,8 +230,9 @@ def test_a_block_that_is_never_off_needs_no_label(reader, count):
     ("reader", "expected", "updated"),
     [
         (OUTPUT % "X[0].id", [NULL, "Use `X.id` (fails while off)"], "one(X[*].id)"),
-        (OUTPUT % "[X[0].id]", ["Use `X.id` (fails while off)", NULL], "[X.id]"),
-        (SINGLE % "X[0].id", ["Use `X.id` (fails while off)", NULL], "X.id"),
+        (OUTPUT % "[X[0].id]", ["Use `X.id` (fails while off)", NULL], "[X[0].id]"),
+        (SINGLE % "X[0].id", ["Use `X.id` (fails while off)", NULL], "X[0].id"),
+        (OTHER_SWITCH % "X[0].id", ["Use `X.id` (may fail while off)", NULL], "X.id"),
         (SINGLE % "X[0].id" + "#- terraform.tfvars\non = false\n", [NULL], "X[0].id"),
         (OUTPUT % "[X[0]]", ["Use `X` (null while off)", "Use `one(X[*])` (null while off)"], "[X[0]]"),
         (

@@ -66,3 +66,11 @@ def test_the_name_of_an_optional_block_is_cut_last(address, shown):
     title = finding.fixes[0].title
     assert title.startswith(f"Use `length({shown}) > 0 ? ")
     assert len(title) <= 120
+
+
+def test_a_longer_name_is_not_taken_for_the_optional_block():
+    others = "data.aws_security_group.origin_alb.name, aws_security_group.origin_alb_from_cloudfront.name"
+    old = f"[{others}, aws_security_group.origin_alb.name]"
+    new = f"concat([{others}], aws_security_group.origin_alb[*].name)"
+    shown = shortened(new, old, width=60, address="aws_security_group.origin_alb")
+    assert shown == "concat([…], aws_security_group.origin_alb[*].name)"
