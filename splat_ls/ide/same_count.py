@@ -13,7 +13,7 @@ from splat_ls.base.record import Record
 from splat_ls.base.span import Span, TextEdit
 from splat_ls.hcl.syntax.tree import Tree
 from splat_ls.lint.fixes.first_move import CountChange, FirstMove, first_move, move_edit, own_moves
-from splat_ls.lint.fixes.fix import MAX_LINE
+from splat_ls.lint.fixes.fix import MAX_ADVICE
 from splat_ls.lint.fixes.formatting import keep_formatted
 from splat_ls.lint.fixes.optional_instance import index_edits
 from splat_ls.lint.heuristics.switches import is_on, is_switch
@@ -45,7 +45,7 @@ class SameCount(Record):
         rest = f"the same `count` as `{self.source.address}` (both are destroyed while off)"
         title = f"Give this block {rest}"
         # Make room for a long address, because an editor would cut off the warning.
-        return title if len(title) <= MAX_LINE else f"Add {rest}"
+        return title if len(title) <= MAX_ADVICE else f"Add {rest}"
 
     @property
     def note(self) -> str:

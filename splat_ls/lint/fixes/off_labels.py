@@ -1,6 +1,6 @@
 """Labels a fix with what its code does while an optional block `x` is off.
 
-The label follows from the form of the new code, because an analysis would miss some harm, and then look like a promise.
+The label follows from the form of the new code. An analysis would miss some harm, and a bare title would look safe.
 No label decides whether a fix is automatic. See `absent_values.py` for that.
 """
 

@@ -127,7 +127,8 @@ def _with_index(reference: BlockReference) -> _Ranked:
     if fails_in_any_plan(context, block):
         return _Rank.FAILING_INDEX, fix
     if may_be_guarded(context):
-        return _Rank.INDEX_IN_TRY if context.enclosing_try else _Rank.GUARDED_INDEX, as_unsafe(fix)
+        rank = _Rank.INDEX_IN_TRY if context.enclosing_try else _Rank.GUARDED_INDEX
+        return rank, as_unsafe(fix)
     return _Rank.INDEX, fix
 
 
@@ -266,15 +267,16 @@ def _behind_condition(reference: BlockReference, whole: NodeContext, otherwise: 
 def _as_one(reference: BlockReference) -> Iterator[_Ranked]:
     """Yields the fix that writes `one(x[*].id)`, and its older form for a module that can't use `one`."""
     context = reference.context
-    fixes = [_repair(reference, context, f"one({_as_splat(reference)})")]
+    with_one = _repair(reference, context, f"one({_as_splat(reference)})")
     rank = _rank_of_null(context, reference.block)
     # In code that works, `one` is only automatic for a string, number or bool.
     # The reason is that one sensitive part makes the whole result of `one` sensitive.
     # For example, an output may show the `host` of `x[0].login`, but not that of `one(x[*].login)`.
-    if fixes[0] and not reference.lacks_index and not _element(reference).is_primitive:
-        fixes[0] = fixes[0].with_warnings([Caveat.SENSITIVE])
+    if with_one and not reference.lacks_index and not _element(reference).is_primitive:
+        with_one = with_one.with_warnings([Caveat.SENSITIVE])
     elif rank is _Rank.WORKS_WHILE_OFF:
-        fixes[0] = as_unsafe(fixes[0])
+        with_one = as_unsafe(with_one)
+    fixes = [with_one]
     if lacks_one_function(context.module):
         indexed = f"{reference.block_code}[0]{reference.steps_code(skip=_key_length(reference))}"
         fixes.append(_repair(reference, context, f"try({indexed}, null)"))

@@ -17,8 +17,8 @@ _MIN_PART: Final = 8
 _MIN_NEW_CODE: Final = 80
 """This much new code is shown even if a message has less room, because the reader can't see that code elsewhere."""
 
-_ROOM_FOR_NAME: Final = 12
-"""Code may exceed its width by this much to keep a block's name. A title then still has at most 120 characters."""
+_ROOM_FOR_NAME: Final = 4
+"""Code may exceed its width by this much to keep a block's name. A title then still has at most 110 characters."""
 
 
 def shortened(new: str, old: str, width: int, address: str = "") -> str:

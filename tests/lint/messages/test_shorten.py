@@ -56,6 +56,7 @@ def test_a_new_object_keeps_its_keys():
     ("address", "shown"),
     [
         ("aws_cloudwatch_log_group.redis", "aws_cloudwatch_log_group.redis"),
+        ("aws_s3_bucket_server_side_encryption_configuration.this",) * 2,
         ("aws_s3_bucket_server_side_encryption_configuration.artifact_bucket", "….artifact_bucket"),
     ],
 )
@@ -65,7 +66,7 @@ def test_the_name_of_an_optional_block_is_cut_last(address, shown):
     (finding,) = check(source + f'output "a" {{ value = "arn:aws:logs:eu-west-1:123456789012:${{{address}.id}}:*" }}')
     title = finding.fixes[0].title
     assert title.startswith(f"Use `length({shown}) > 0 ? ")
-    assert len(title) <= 120
+    assert len(title) <= 110
 
 
 def test_a_longer_name_is_not_taken_for_the_optional_block():
@@ -74,3 +75,9 @@ def test_a_longer_name_is_not_taken_for_the_optional_block():
     new = f"concat([{others}], aws_security_group.origin_alb[*].name)"
     shown = shortened(new, old, width=60, address="aws_security_group.origin_alb")
     assert shown == "concat([…], aws_security_group.origin_alb[*].name)"
+
+
+def test_short_code_is_cut_if_its_warning_fills_the_message():
+    call = 'module "endpoints" { source = "./child" }\noutput "a" { value = try(module.endpoints[0].arns, []) }\n'
+    (finding,) = check(call + '#- child/main.tf\noutput "arns" { value = ["a"] }\n')
+    assert finding.full_message.endswith(": use `….arns` (may need a `moved` block)")
