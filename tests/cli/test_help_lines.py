@@ -61,6 +61,6 @@ output "id" {{ value = terraform_data.{name}[0].id }}
 """
     main = 'module "child" {\n  source = "./child"\n  on = false\n}\n'
     printed = help_lines(splat_ls, {"main.tf": main, "child/main.tf": child})
-    assert printed == [f"There, use `one(terraform_data.{name}[*].id)`"]
+    assert printed == [f"There, use `one(terraform_data.{name}[*].id)` (null while off)"]
     (finding,) = Editor(splat_ls.folder).open("main.tf", main).findings
-    assert "There, use `one(…[*].id)`" in [note["message"] for note in finding["relatedInformation"]]
+    assert "There, use `one(…[*].id)` (null while off)" in [note["message"] for note in finding["relatedInformation"]]

@@ -107,7 +107,7 @@ def test_no_fix_replaces_that_of_a_rule_that_is_off(value, off, left):
         ("upper(local.names)", "use `[for o in local.names : upper(o)]` for the whole call"),
         ("local.names + local.ids", "use `concat(local.names, local.ids)` for the whole expression"),
         ("[terraform_data.three.id]", "use `terraform_data.three[*].id` without the brackets"),
-        ('var.any ? terraform_data.off[*].id : "a"', "instead of `terraform_data.off[*].id`"),
+        ('var.any ? terraform_data.off[*].id : "a"', "instead of `terraform_data.off[*].id` (null while off)"),
     ],
 )
 def test_message_says_where_the_fix_edits(value, advice):

@@ -46,8 +46,8 @@ def actions_in(editor, file, range_):
 def test_each_use_has_its_own_advice(tmp_path):
     file = Editor(tmp_path).open("main.tf", TWO_USES)
     first, second = (finding["message"] for finding in file.findings)
-    assert first == "Fails when `var.on` is false: use `one(terraform_data.x[*].id)`"
-    assert second == "Fails when `var.on` is false: use `terraform_data.x[*].id` without the brackets"
+    assert first == "Fails when `var.on` is false: use `one(terraform_data.x[*].id)` (null while off)"
+    assert second == "Fails when `var.on` is false: use `terraform_data.x[*].id` without the brackets (empty while off)"
 
 
 def test_the_command_line_still_has_one_finding(splat_ls):
@@ -90,7 +90,7 @@ def test_the_fix_of_a_later_use_only_edits_that_use(tmp_path, context):
 def test_the_first_use_still_fixes_all(tmp_path):
     file = Editor(tmp_path).open("main.tf", TWO_USES)
     fix, *_ = file.actions(file.text.index(ID))
-    assert fix["title"] == "Use `one(terraform_data.x[*].id)` (fixes 2 uses)"
+    assert fix["title"] == "Use `one(terraform_data.x[*].id)` (fixes 2 uses; null while off)"
     assert "[0]" not in file.after(fix)
 
 

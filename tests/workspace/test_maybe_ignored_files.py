@@ -293,7 +293,7 @@ def test_a_local_in_such_a_file_gets_its_fix_once_the_file_is_open(tmp_path):
 
 
 def test_a_named_file_with_only_a_manual_fix_needs_no_git(splat_ls, monkeypatch):
-    splat_ls.write({"main.tf": 'resource "aws_eip" "a" { count = 2 }\noutput "a" { value = aws_eip.a.id }\n'})
+    splat_ls.write({"main.tf": 'resource "aws_eip" "a" { for_each = {} }\noutput "a" { value = aws_eip.a.id }\n'})
     commands = record_commands(monkeypatch)
     assert "1 finding left" in splat_ls("fix main.tf").out
     assert commands == []

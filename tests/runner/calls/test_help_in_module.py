@@ -162,7 +162,7 @@ def test_an_editor_shows_it_too(tmp_path, shows_notes):
     file = editor.open("main.tf", written["main.tf"])
     (finding,) = file.findings
     texts = [finding["message"], *(note["message"] for note in finding.get("relatedInformation", []))]
-    assert texts[-1].endswith(f"{'There' if shows_notes else 'In the module'}, use `{repair}`")
+    assert texts[-1].endswith(f"{'There' if shows_notes else 'In the module'}, use `{repair}` (null while off)")
     assert [action["title"] for action in file.actions(file.text.index("false"))] == [
         "Ignore `fails-by-default` on this line"
     ]
