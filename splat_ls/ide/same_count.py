@@ -51,14 +51,19 @@ class SameCount(Record):
     def note(self) -> str:
         """The words of a note that points at `reader`."""
         advice = f"To destroy `{self.reader.address}` while `{self.source.address}` is off, give it the same `count`"
-        return f"{advice}{' and a `moved` block' if self._needs_move else ''}. It's declared"
+        return f"{advice}{self._advice_on_move}. It's declared"
 
     @property
-    def _needs_move(self) -> bool:
-        if self.is_count_new:
-            return first_move(self.module, self.reader, CountChange.ADDED) is not FirstMove.UNNEEDED
-        # No `count` has changed, so `check` mustn't search the repository for callers just to word a note.
-        return self.reader.block.type == "module" or bool(own_moves(self.module, self.reader))
+    def _advice_on_move(self) -> str:
+        kind = self.reader.block.type
+        if kind == "module":
+            return " and a `moved` block"
+        if kind == "resource" and not self.is_count_new:
+            # Name the condition instead of testing it, because the older move may be in a caller.
+            # `check` only searches for callers once a `count` has come or gone.
+            return ", and a `moved` block if an older one names it"
+        move = first_move(self.module, self.reader, CountChange.ADDED)
+        return "" if move is FirstMove.UNNEEDED else " and a `moved` block"
 
     def edits(self, skipped_files: Collection[str]) -> tuple[dict[str, tuple[TextEdit, ...]], list[str]]:
         """Returns the edits by file path, and the addresses of the blocks that the author may have to move."""

@@ -144,14 +144,19 @@ def test_the_command_line_only_mentions_it(splat_ls, reader, has_note):
     assert "count" not in splat_ls.read("main.tf")
 
 
-@pytest.mark.parametrize("reference", ["X.id", "X[0].id"])
 @pytest.mark.parametrize(
-    ("reader", "needs_move"),
-    [(READER, False), (CALL, True), (READER + moved("terraform_data.old", "terraform_data.a"), True)],
+    ("reader", "ending"),
+    [
+        (READER, ""),
+        (READER + moved("terraform_data.old", "terraform_data.a"), " and a `moved` block"),
+        (CALL, " and a `moved` block"),
+        (CALL.replace("X.id", "X[0].id"), " and a `moved` block"),
+        (READER.replace("X.id", "X[0].id"), ", and a `moved` block if an older one names it"),
+        ('data "other_thing" "a" {\n  name = X[0].id\n}\n', ""),
+    ],
 )
-def test_the_note_says_if_the_reader_needs_a_move(splat_ls, reader, needs_move, reference):
-    splat_ls.write(files_with(reader.replace("X.id", reference) + OFF))
-    ending = " and a `moved` block" if needs_move else ""
+def test_the_note_says_if_the_reader_needs_a_move(splat_ls, reader, ending):
+    splat_ls.write(files_with(reader + OFF))
     assert f"give it the same `count`{ending}. It's declared" in splat_ls("check").out
 
 

@@ -42,7 +42,7 @@ from splat_ls.terraform.module.block_scope import repetition_of
 from splat_ls.terraform.module.required_version import lacks_one_function
 from splat_ls.terraform.module.values import instance_value
 from splat_ls.terraform.semantic.context import AttributeContext, NodeContext
-from splat_ls.terraform.semantic.readers import is_opaque
+from splat_ls.terraform.semantic.readers import final_uses, is_opaque
 from splat_ls.terraform.semantic.references import BlockReference, block_reference, trigger_reference
 
 _MAX_OPTIONAL_ITEMS: Final = 40
@@ -139,10 +139,11 @@ def _fixes_for_off(reference: BlockReference) -> Iterable[_Ranked]:
         return []
     if isinstance(context.consumer, Tuple):
         fix = _as_optional_item(reference, context.consumer)
-        function = context.outer.parent.consuming_function
-        label = WhileOff.EMPTY if function == "flatten" else WhileOff.OMITTED
-        # A joined list is often one string, which an omitted item breaks. An example is `join("", [x.arn, "/*"])`.
-        return [(_Rank.DOUBTFUL if function == "join" else _Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
+        label = WhileOff.EMPTY if context.outer.parent.consuming_function == "flatten" else WhileOff.OMITTED
+        # The index comes first in a joined list, because an omitted item often breaks the string.
+        # For example, `join("", [x.arn, "/*"])` would give "/*".
+        is_joined = any(use.consuming_function == "join" for use in final_uses(context))
+        return [(_Rank.DOUBTFUL if is_joined else _Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
     if context.consuming_function == "concat" or context.consuming_loop or context.is_dynamic_for_each:
         return _or_empty(reference)
     if _takes_null(context):

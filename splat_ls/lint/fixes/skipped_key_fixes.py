@@ -84,20 +84,20 @@ def skipped_key_fixes(skipped: SkippedKey, block: Declaration | None) -> Iterato
 
 
 def _with_label(fix: Fix, skipped: SkippedKey, block: Declaration) -> Fix | None:
-    """Labels a candidate that an optional `block` shares with all others. Such a candidate adds an index or a star."""
+    """Labels a candidate for the optional `block`, unless `optional_instance_fixes` has already done so."""
     context = skipped.context
     if fix.while_off:
         return fix
-    before, splat, _ = fix.replacement.partition(f"{skipped.collection_code}[*]")
+    enclosing_call, splat, _ = fix.replacement.partition(f"{skipped.collection_code}[*]")
     if not splat:
         return labeled_index(fix, context, block)
-    if before.startswith("one("):
+    if enclosing_call.startswith("one("):
         return labeled(fix, WhileOff.NULL, context, block)
     # A bare splat only keeps the shape in brackets, in `flatten`, or if one instance can't give the expected list.
     # For example, `join(",", x[*].id)` still gets strings, but `length(x[*].names)` no longer counts the names.
     fills_list = takes_collection(context) and _element(skipped, end=None).is_primitive
     keeps_shape = fills_list or context.is_alone_in_brackets or context.consuming_function == "flatten"
-    return labeled(fix, WhileOff.EMPTY if before or keeps_shape else WhileOff.LIST, context, block)
+    return labeled(fix, WhileOff.EMPTY if enclosing_call or keeps_shape else WhileOff.LIST, context, block)
 
 
 def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | None]:

@@ -204,6 +204,7 @@ LIST = "Use `X[*].id` (a list)"
         ),
         (SINGLE % '["id-${X.id}"]' + OFF_IN_DEV, [FAILS]),
         (OUTPUT % 'join("", [X.id, "/*"])', [FAILS]),
+        (LOCAL % '[X.id, "/*"]' + OUTPUT % 'join("", local.a)', [FAILS]),
         (OUTPUT % "X[0].id" + OFF_IN_DEV, [NULL]),
         (OUTPUT % "upper(X.id[0])", [FAILS]),
         (OUTPUT % "upper(X[*].id)", [FAILS]),
