@@ -6,12 +6,13 @@ While `X` is on, no plan changes anything. While `X` is off, no reader silently 
 import re
 import subprocess
 from itertools import product
+from pathlib import Path
 
 import pytest
 
 from tests.support.engine import binary
 from tests.support.moves import moved
-from tests.support.optional_blocks import MODULE, RESOURCE, SWITCH, action_with, applied, files_with, menu
+from tests.support.optional_blocks import CHILD, MODULE, RESOURCE, SWITCH, action_with, applied, files_with, menu
 from tests.support.terraform import outputs, plan_changes, write
 
 pytestmark = pytest.mark.engine
@@ -149,3 +150,27 @@ def test_a_block_that_never_had_a_move_loses_its_count(tmp_path, source, older_m
     outputs(tmp_path)
     write(tmp_path, updated)
     assert plan_changes(tmp_path) == {}
+
+
+@pytest.mark.parametrize("on", ["true", "false"])
+@pytest.mark.parametrize(
+    "child",
+    [
+        CHILD,
+        CHILD + moved("terraform_data.old", "terraform_data.node"),
+        'module "inner" { source = "../inner" }\noutput "id" { value = module.inner.id }\n',
+    ],
+    ids=["plain", "with a move", "only a call"],
+)
+def test_a_module_gets_enabled_instead_of_its_count(tmp_path, child, on):
+    files = files_with('output "a" { value = var.on ? X[0].id : null }\n', MODULE)
+    files |= {"child/main.tf": child, "inner/main.tf": CHILD, "terraform.tfvars": f"on = {on}\n"}
+    write(tmp_path, files)
+    outputs(tmp_path)
+
+    # Only OpenTofu has `enabled`, so Terraform's module just loses its `count` while it's on.
+    is_opentofu = Path(binary()).stem == "tofu"
+    files["x.tf"] = files["x.tf"].replace(SWITCH, "lifecycle { enabled = var.on }" if is_opentofu else "")
+    write(tmp_path, applied(action_with("moved", files), files))
+    changes = [actions for actions, _, _ in plan_changes(tmp_path).values()]
+    assert changes == ([] if is_opentofu or on == "true" else [["create"]])

@@ -8,6 +8,7 @@ from tests.support.optional_blocks import MODULE, RESOURCE, SWITCH, action_with,
 
 SINGLE_MODULE = MODULE.replace(f"  {SWITCH}\n\n", "")
 SINGLE_RESOURCE = RESOURCE.replace(f"  {SWITCH}\n", "")
+ENABLED = "lifecycle { enabled = var.on }"
 ONE_OUTPUT = 'output "a" { value = X[0].id }\n'
 TWO_OUTPUTS = ONE_OUTPUT + 'output "b" { value = [X[0].id] }\n'
 READER = 'resource "terraform_data" "a" {\n  %s\n  input = X[count.index].id\n}\n'
@@ -51,6 +52,14 @@ def test_the_update_comes_first_and_adds_the_move_below_the_block(source, rest):
     assert applied(action, files)["x.tf"] == files["x.tf"] + "\n" + files_with(MOVE_BACK, source)["main.tf"]
 
 
+@pytest.mark.parametrize(("source", "is_moved"), [(MODULE, True), (RESOURCE, False)])
+def test_a_block_with_enabled_is_moved_like_a_single_one(splat_ls, source, is_moved):
+    files = files_with(ONE_OUTPUT + 'output "b" { value = X[0].id }\n', source.replace(SWITCH, ENABLED))
+    assert ("from = module.x[0]" in applied(update(files), files)["x.tf"]) is is_moved
+    splat_ls.write(files)
+    assert ("add a `moved` block with" in splat_ls("check").out) is is_moved
+
+
 @pytest.mark.parametrize(("source", "rest"), UNNEEDED + IN_DOUBT)
 def test_otherwise_only_a_doubt_gets_the_reminder(source, rest):
     action = update(files_with(TWO_OUTPUTS + rest, source))
@@ -84,13 +93,6 @@ def test_another_index_of_a_resource_keeps_the_reminder():
 def test_the_note_gives_the_block(splat_ls):
     splat_ls.write(files_with(ONE_OUTPUT, SINGLE_MODULE))
     assert "a `moved` block with `from = module.x[0]` and `to = module.x` to avoid" in splat_ls("check").out
-
-
-def test_opentofu_moves_a_module_with_enabled_by_itself(splat_ls):
-    splat_ls.write(files_with(ONE_OUTPUT, MODULE.replace(SWITCH, "lifecycle { enabled = var.on }")))
-    report = splat_ls("check").out
-    assert "takes no index" in report
-    assert "moved" not in report
 
 
 def test_a_data_source_has_nothing_to_move(splat_ls):

@@ -2,6 +2,7 @@
 
 The move is from `x` to `x[0]`, or back. Both engines make it by themselves for a resource, unless a `moved` block names
 that resource. Terraform never does so for a module call, and replaces all resources of the module instead.
+OpenTofu only does so for some modules: not for one that has a `moved` block of its own, or that only calls others.
 Unless another move contradicts it, the move does no harm if the `count` hasn't changed after all.
 
 Findings, `fix` and the editor's actions all ask `first_move`.
@@ -87,9 +88,7 @@ def first_move(module: Module, block: Declaration, change: CountChange) -> First
     is_named = not all(move.is_outside for move in moves)
     # A move of the whole module counts too, because the engines don't move a resource's key in the same plan.
     is_in_moved_module = any(move.target == () for move in module.moves_in_callers)
-    # OpenTofu moves a module call by itself too, and only OpenTofu has `enabled`.
-    is_implied = block.block.type == "resource" or block.repetition is Repetition.ENABLED
-    if is_implied and not is_named and not is_in_moved_module:
+    if block.block.type == "resource" and not is_named and not is_in_moved_module:
         return FirstMove.UNNEEDED
 
     if is_stale:
