@@ -2,6 +2,7 @@
 
 Only listed places are harmless, because each search for harmful places has found another.
 For example, a null keeps `try` from using its fallback, and an empty list leaves a gap in a joined string.
+A resource's argument isn't listed either: a firewall rule without targets applies to all hosts.
 """
 
 from __future__ import annotations
@@ -13,7 +14,6 @@ from splat_ls.hcl.value.value import Tristate
 from splat_ls.lint.fixes.fix import Applicability, Fix, guess
 from splat_ls.lint.heuristics.switches import is_on
 from splat_ls.terraform.index.declaration import Declaration
-from splat_ls.terraform.module.block_scope import REPEATED_BLOCKS
 from splat_ls.terraform.semantic.context import NodeContext
 from splat_ls.terraform.semantic.readers import direct_uses, final_uses, picks_part, uses_across_calls
 
@@ -33,7 +33,6 @@ def applicability_of(absent: Absent, value: NodeContext, block: Declaration) -> 
     def is_whole(use: NodeContext) -> bool:
         return use.contains(value) or not picks_part(use)
 
-    applicability = Applicability.UNSAFE
     find_uses = final_uses if absent is Absent.NULL else uses_across_calls
     for use in find_uses(value, lambda use: is_whole(use) and _is_passed_on(absent, use)):
         is_here = use.module is value.module
@@ -44,16 +43,10 @@ def applicability_of(absent: Absent, value: NodeContext, block: Declaration) -> 
         # The output of a called module doesn't count, because this module may go on to join that output.
         if is_here and use.consumer is None and use.placed.blocks[-1].type == "output":
             continue
-        if absent is Absent.NULL:
-            return Applicability.MANUAL
-        if use.is_for_each or use.consuming_function in ("contains", "length"):
+        if absent is Absent.EMPTY and (use.is_for_each or use.consuming_function in ("contains", "length")):
             continue
-        if use.consumer or use.placed.blocks[0].type not in REPEATED_BLOCKS:
-            return Applicability.MANUAL
-        # Only an author who has just added the `count` wants an empty argument.
-        # For example, a firewall rule without targets applies to all hosts.
-        applicability = Applicability.UPDATE
-    return applicability
+        return Applicability.MANUAL
+    return Applicability.UNSAFE
 
 
 def unless_required(fix: Fix | None, replaced: NodeContext) -> Fix | None:

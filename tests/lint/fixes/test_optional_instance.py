@@ -20,6 +20,7 @@ CHILD_OUTPUT = '#- list/main.tf\nvariable "ids" { type = list(string) }\n' + OUT
 ENABLED = RESOURCE.replace(SWITCH, "lifecycle { enabled = var.on }")
 OFF_IN_DEV = "#- envs/dev.tfvars\non = false\n#- envs/prod.tfvars\non = true\n"
 OFF_IN_TEST = OFF_IN_DEV.replace("dev", "test")
+WITHOUT_BRACKETS = "Use `X[*].id` without the brackets (empty while off)"
 
 
 def short(text):
@@ -48,10 +49,13 @@ def titles(text, source=RESOURCE):
         (OUTPUT, "merge({ a = 1 }, { id = X.id })", "merge({ a = 1 }, { id = one(X[*].id) })"),
         (LOCAL + OUTPUT % "local.a", "X.id", "one(X[*].id)"),
         (LOCAL + OUTPUT % "length(local.a)", "[X.id]", "X[*].id"),
+        (OUTPUT, 'contains([X.id], "a")', 'contains(X[*].id, "a")'),
+        (DYNAMIC, "[X.id]", "X[*].id"),
         (LOCAL + SAME_SWITCH % 'join(",", local.a)', "[X.id]", "X[*].id"),
         (CALL + CHILD_OUTPUT % "length(var.ids)", "[X.id]", "X[*].id"),
         # The author has to decide what these get while `X` is off.
         (SINGLE, "X.id", None),
+        (SINGLE, "[X.id]", None),
         (SINGLE, "{ id = X.id }", None),
         (SINGLE, 'coalesce(X.id, "none")', None),
         (OUTPUT, '"id-${X.id}"', None),
@@ -87,11 +91,11 @@ def test_bulk_edits(splat_ls, reader, old, new):
 
 
 @pytest.mark.parametrize("use", ["%s", "toset(%s)", 'formatlist("%%s", %s)', "[for id in %s : id]"])
-def test_only_the_update_gives_a_resource_an_empty_list(splat_ls, use):
+def test_only_the_author_gives_a_resource_an_empty_list(splat_ls, use):
     reader = f'resource "aws_instance" "a" {{\n  vpc_security_group_ids = {use}\n}}\n'
     files = files_with(reader % "[X.id]")
-    update = broken_references(module_of(files), "terraform_data.x", tests={})
-    assert short(apply_edits(files["main.tf"], update.edits["main.tf"])) == reader % "X[*].id"
+    assert titles(reader % "[X.id]")[0] == WITHOUT_BRACKETS
+    assert broken_references(module_of(files), "terraform_data.x", tests={}).edits == {}
     splat_ls.write(files)
     splat_ls("fix --unsafe")
     assert splat_ls.read("main.tf") == files["main.tf"]
@@ -194,7 +198,7 @@ LIST = "Use `X[*].id` (a list)"
         (OTHER_SWITCH % "X.id", [MAY_FAIL, NULL, LIST]),
         (OTHER_SWITCH % "X.id" + OFF_IN_DEV, [NULL, FAILS, LIST]),
         (OUTPUT % 'var.other ? X.id : ""', [MAY_FAIL, NULL]),
-        (OUTPUT % "[X.id]", ["Use `X[*].id` without the brackets (empty while off)", FAILS]),
+        (OUTPUT % "[X.id]", [WITHOUT_BRACKETS, FAILS]),
         (OUTPUT % 'flatten([X.id, ["a"]])', ["Use `X[*].id` (empty while off)", FAILS]),
         (OUTPUT % 'join(",", X.id)', ["Use `X[*].id` (empty while off)"]),
         (OUTPUT % '["a", X.id]', ['Use `concat(["a"], X[*].id)` for the whole list (omitted while off)', FAILS]),
