@@ -139,7 +139,8 @@ def _fixes_for_off(reference: BlockReference) -> Iterable[_Ranked]:
         return []
     if isinstance(context.consumer, Tuple):
         fix = _as_optional_item(reference, context.consumer)
-        label = WhileOff.EMPTY if context.outer.parent.consuming_function == "flatten" else WhileOff.OMITTED
+        gives_empty_list = context.is_alone_in_brackets or context.outer.parent.consuming_function == "flatten"
+        label = WhileOff.EMPTY if gives_empty_list else WhileOff.OMITTED
         # The index comes first in a joined list, because an omitted item often breaks the string.
         # For example, `join("", [x.arn, "/*"])` would give "/*".
         is_joined = any(use.consuming_function == "join" for use in final_uses(context))
@@ -167,9 +168,11 @@ def _as_optional_item(reference: BlockReference, items: Tuple) -> Fix | None:
     """Returns the fix that writes `[a, x.id]` as `concat([a], x[*].id)`."""
     item = reference.context.outer
     whole = item.parent
+    if without_brackets(item, _as_splat(reference)):
+        return None  # A list's only item needs no `concat`, unless a comment keeps the brackets.
     # Don't drop an item if positions matter, because each later item would move up.
     # For example, `element([x.id, a], count.index)` would give `a` to the first instance.
-    if item.is_alone_in_brackets or item.enclosing_try or is_used_by_position(whole):
+    if item.enclosing_try or is_used_by_position(whole):
         return None
     if whole.consuming_function == "flatten":
         return _repair(reference, item, _as_splat(reference))

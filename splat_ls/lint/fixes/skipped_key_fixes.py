@@ -152,8 +152,7 @@ def _with_key(skipped: SkippedKey, block: Declaration | None) -> Iterator[Fix | 
         reference = block_reference(context) or trigger_reference(context)
         assert reference
         yield from optional_instance_fixes(reference)
-        is_one_of_items = isinstance(context.consumer, Tuple) and not context.is_alone_in_brackets
-        if context.is_in_string or is_one_of_items or template_uses(context):
+        if context.is_in_string or isinstance(context.consumer, Tuple) or template_uses(context):
             # Neither a string nor an item takes a list, and a template's splat is already among the fixes.
             return
     yield from _with_less_evidence(skipped, block, for_all, late)

@@ -139,6 +139,8 @@ FIXES_FOR_OFF = [
         'concat(\n    # The cache\n    X[*].id, [\n      "a",\n  ])',
     ),
     (OUTPUT, '[\n    X.id, # The cache\n    "a",\n  ]', 'concat(X[*].id, [ # The cache\n    "a",\n  ])'),
+    (OUTPUT, "flatten([\n    X.id, # The cache\n  ])", "flatten([\n    X[*].id, # The cache\n  ])"),
+    (OUTPUT, "[\n    X.id, # The cache\n  ]", "concat(X[*].id, # The cache\n  )"),
     (SINGLE, 'concat(["a"], X.input.names)', 'concat(["a"], length(X) > 0 ? X[0].input.names : [])'),
     (OUTPUT, "[for n in X.input.names : n]", "[for n in length(X) > 0 ? X[0].input.names : [] : n]"),
     (OUTPUT, "[for k, v in X.input : k]", "[for k, v in length(X) > 0 ? X[0].input : {} : k]"),
@@ -200,6 +202,7 @@ LIST = "Use `X[*].id` (a list)"
         (OUTPUT % 'var.other ? X.id : ""', [MAY_FAIL, NULL]),
         (OUTPUT % "[X.id]", [WITHOUT_BRACKETS, FAILS]),
         (OUTPUT % 'flatten([X.id, ["a"]])', ["Use `X[*].id` (empty while off)", FAILS]),
+        (OUTPUT % "[X.id /* A */]", ["Use `concat(X[*].id /* A */)` for the whole list (empty while off)", FAILS]),
         (OUTPUT % 'join(",", X.id)', ["Use `X[*].id` (empty while off)"]),
         (OUTPUT % '["a", X.id]', ['Use `concat(["a"], X[*].id)` for the whole list (omitted while off)', FAILS]),
         (
@@ -209,6 +212,7 @@ LIST = "Use `X[*].id` (a list)"
         (SINGLE % '["id-${X.id}"]' + OFF_IN_DEV, [FAILS]),
         (OUTPUT % 'join("", [X.id, "/*"])', [FAILS]),
         (LOCAL % '[X.id, "/*"]' + OUTPUT % 'join("", local.a)', [FAILS]),
+        (OUTPUT % 'join("", compact([X.id, "/*"]))', [FAILS]),
         (OUTPUT % "X[0].id" + OFF_IN_DEV, [NULL]),
         (OUTPUT % "upper(X.id[0])", [FAILS]),
         (OUTPUT % "upper(X[*].id)", [FAILS]),
@@ -221,6 +225,11 @@ LIST = "Use `X[*].id` (a list)"
 )
 def test_each_fix_says_what_it_does_while_the_block_is_off(reader, expected):
     assert titles(reader)[: len(expected)] == expected
+
+
+@pytest.mark.parametrize("use", ["[X.id]", "flatten([X.id])", "toset([X.id])"])
+def test_no_fix_puts_a_splat_inside_the_brackets(use):
+    assert titles(SINGLE % use) == [WITHOUT_BRACKETS, FAILS]
 
 
 @pytest.mark.parametrize("reader", [OUTPUT % "X.id", OUTPUT % "[X.id]", OUTPUT % '["a", X.id]', SINGLE % '"-${X.id}"'])

@@ -512,7 +512,7 @@ resource "aws_instance" "web" {
   count           = var.size
   security_groups = [terraform_data.role.id]
 #>                   ^^^^^^^^^^^^^^^^^^^^^^ error wrong-instance-key: `terraform_data.role` uses `count`, so it needs an index
-#> update: Use `terraform_data.role[*].id` without the brackets (empty while off)
+#> manual: Use `terraform_data.role[*].id` without the brackets (empty while off)
 #> unsafe: Use `terraform_data.role[0].id` (may fail while off)
 }
 resource "aws_instance" "this" { ami = terraform_data.role.id }
