@@ -187,6 +187,7 @@ def test_no_fix_writes_null_where_it_would_fail_or_lose_other_values(reader):
 FAILS = "Use `X[0].id` (fails while off)"
 MAY_FAIL = "Use `X[0].id` (may fail while off)"
 NULL = "Use `one(X[*].id)` (null while off)"
+OMITTED = 'Use `concat(["a"], X[*].id)` for the whole list (item omitted while off)'
 LIST = "Use `X[*].id` (a list)"
 
 
@@ -204,7 +205,7 @@ LIST = "Use `X[*].id` (a list)"
         (OUTPUT % 'flatten([X.id, ["a"]])', ["Use `X[*].id` (empty while off)", FAILS]),
         (OUTPUT % "[X.id /* A */]", ["Use `concat(X[*].id /* A */)` for the whole list (empty while off)", FAILS]),
         (OUTPUT % 'join(",", X.id)', ["Use `X[*].id` (empty while off)"]),
-        (OUTPUT % '["a", X.id]', ['Use `concat(["a"], X[*].id)` for the whole list (omitted while off)', FAILS]),
+        (OUTPUT % '["a", X.id]', [OMITTED, FAILS]),
         (
             SINGLE % '"-${X.id}"',
             [FAILS, 'Use `length(X) > 0 ? "-${…[0].id}" : null` for the whole string (null while off)'],

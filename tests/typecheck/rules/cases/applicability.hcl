@@ -124,7 +124,7 @@ resource "terraform_data" "this" { input = [terraform_data.user[*].id, terraform
 #> update: Use `[for o in terraform_data.user : o.id]`
 #> manual: Use `{ for k, o in terraform_data.user : k => o.id }` (keeps the keys)
 #>                                                                     ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([terraform_data.user[*].id], terraform_data.off[*].id)` for the whole list (omitted while off)
+#> manual: Use `concat([…], terraform_data.off[*].id)` for the whole list (item omitted while off)
 
 ### One element of a `for_each` gets another shape
 resource "terraform_data" "this" { for_each = { a = { id = terraform_data.site.id }, b = { id = "b" } } }

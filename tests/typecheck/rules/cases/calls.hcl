@@ -14,7 +14,7 @@ module "child" {
   source = "./child"
   a      = false
 #>         ^^^^^ warning fails-by-default: This makes the module's `output.id` fail: `terraform_data.this` is empty
-#> There, use `concat([var.b], terraform_data.this[*].id)` for the whole list (omitted while off)
+#> There, use `concat([var.b], terraform_data.this[*].id)` for the whole list (item omitted while off)
   b      = false
 }
 #- child/main.tf

@@ -64,16 +64,16 @@ resource "terraform_data" "this" { count = one(terraform_data.off).id == "" ? 0 
 variable "extra" { default = [] }
 locals { a = [var.extra, terraform_data.off[0].id] }
 #>                       ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([var.extra], terraform_data.off[*].id)` for the whole list (omitted while off)
+#> manual: Use `concat([var.extra], terraform_data.off[*].id)` for the whole list (item omitted while off)
 
 module "remote" { source = "example/remote/any" }
 locals { a = [module.remote.id, module.missing.id, terraform_data.off[0].id] }
 #>                                                 ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([module.remote.id, …], terraform_data.off[*].id)` for the whole list (omitted while off)
+#> manual: Use `concat([module.remote.id, …], terraform_data.off[*].id)` for the whole list (item omitted while off)
 
 locals { a = [for pair in [[1]] : [pair[0], terraform_data.off[0].id]] }
 #>                                          ^^^^^^^^^^^^^^^^^^^^^^^^ warning fails-by-default: Fails when `var.off` is false
-#> manual: Use `concat([pair[0]], terraform_data.off[*].id)` for the whole list (omitted while off)
+#> manual: Use `concat([pair[0]], terraform_data.off[*].id)` for the whole list (item omitted while off)
 
 ### Fixes for an instance that doesn't exist by default
 resource "terraform_data" "few" { count = var.off ? 3 : 0 }
