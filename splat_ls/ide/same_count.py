@@ -61,7 +61,7 @@ class SameCount(Record):
         if kind == "resource" and not self.is_count_new:
             # Name the condition instead of testing it, because the older move may be in a caller.
             # `check` only searches for callers once a `count` has come or gone.
-            return ", and a `moved` block if an older one names it"
+            return ", and a `moved` block if an older one names it or its module"
         move = first_move(self.module, self.reader, CountChange.ADDED)
         return "" if move is FirstMove.UNNEEDED else " and a `moved` block"
 

@@ -151,7 +151,7 @@ def test_the_command_line_only_mentions_it(splat_ls, reader, has_note):
         (READER + moved("terraform_data.old", "terraform_data.a"), " and a `moved` block"),
         (CALL, " and a `moved` block"),
         (CALL.replace("X.id", "X[0].id"), " and a `moved` block"),
-        (READER.replace("X.id", "X[0].id"), ", and a `moved` block if an older one names it"),
+        (READER.replace("X.id", "X[0].id"), ", and a `moved` block if an older one names it or its module"),
         ('data "other_thing" "a" {\n  name = X[0].id\n}\n', ""),
     ],
 )
