@@ -90,7 +90,7 @@ def test_the_fix_of_a_later_use_only_edits_that_use(tmp_path, context):
 def test_the_first_use_still_fixes_all(tmp_path):
     file = Editor(tmp_path).open("main.tf", TWO_USES)
     fix, *_ = file.actions(file.text.index(ID))
-    assert fix["title"] == "Use `one(terraform_data.x[*].id)` (fixes 2 uses; null while off)"
+    assert fix["title"] == "Use `one(terraform_data.x[*].id)` (fixes 2 uses; empty while off; null while off)"
     assert "[0]" not in file.after(fix)
 
 

@@ -1,5 +1,8 @@
 """The repairs for the readers of a block `X` with `count = var.on ? 1 : 0`."""
 
+import re
+from pathlib import Path
+
 import pytest
 
 from splat_ls.base.span import apply_edits
@@ -273,10 +276,35 @@ def test_one_for_a_splat_has_its_label_and_stays_automatic(splat_ls):
     assert "= one(X[*].id)" in short(splat_ls.read("main.tf"))
 
 
-def test_a_grouped_finding_has_the_label_of_the_code_that_it_shows():
-    uses = OUTPUT % "X[0].id" + (OUTPUT % "[X[0].id]").replace('"a"', '"b"')
-    ((_, finding),) = findings_of(files_with(uses + "#- terraform.tfvars\non = false\n"))
-    assert short(finding.fixes[0].title) == "Use `one(X[*].id)` (fixes 2 uses; null while off)"
+def outputs_while_off(*values):
+    outputs = "".join(f'output "o{number}" {{ value = {value} }}\n' for number, value in enumerate(values))
+    return files_with(outputs + "#- terraform.tfvars\non = false\n")
+
+
+def test_an_automatic_fix_of_several_uses_names_each_label(splat_ls):
+    files = outputs_while_off("X[0].id", "[X[0].id]", "X[0].id")
+    assert short(menu(files)[0].title) == "Use `one(X[*].id)` (fixes 3 uses; empty while off; null while off)"
+    splat_ls.write(files)
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == outputs_while_off("one(X[*].id)", "X[*].id", "one(X[*].id)")["main.tf"]
+
+
+def test_a_manual_fix_only_repairs_the_uses_with_its_label():
+    joined = 'join("", [X[0].id, "/*"])'
+    files = outputs_while_off("X[0].id", joined, "X[0].id")
+    action = menu(files)[0]
+    assert short(action.title) == "Use `one(X[*].id)` (fixes 2 uses; null while off)"
+    assert not action.is_preferred
+    assert applied(action, files) == outputs_while_off("one(X[*].id)", joined, "one(X[*].id)")
+
+
+@pytest.mark.parametrize(("dev", "prod"), [("count = 1", SWITCH), (SWITCH, "count = 1")])
+def test_a_linked_file_gets_the_label_of_any_module(splat_ls, tmp_path, dev, prod):
+    for folder, count in (("dev", dev), ("prod", prod)):
+        splat_ls.write({f"{folder}/x.tf": files_with("", RESOURCE.replace(SWITCH, count))["x.tf"]})
+    splat_ls.write({"dev/main.tf": files_with(SINGLE % "X.id")["main.tf"]})
+    (tmp_path / "prod/main.tf").symlink_to(Path("../dev/main.tf"))
+    assert set(re.findall("help: (.*)", short(splat_ls("check").out))) == {FAILS}
 
 
 def test_a_label_is_no_reason_to_distrust_an_override(splat_ls):
