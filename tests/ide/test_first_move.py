@@ -40,12 +40,16 @@ def update(files, **where):
     return action_with("Update", files, **where)
 
 
+def reminds(action):
+    return "`moved` blocks" in (action.message or "")
+
+
 @pytest.mark.parametrize(("source", "rest"), NEEDED)
 def test_the_update_adds_the_move_below_the_block(source, rest):
     files = files_with(TWO_OUTPUTS + rest, source)
     action = update(files)
     assert action.title.endswith(", and add a `moved` block")
-    assert action.message is None
+    assert not reminds(action)
     assert applied(action, files)["x.tf"] == files["x.tf"] + "\n" + files_with(MOVE, source)["main.tf"]
 
 
@@ -54,7 +58,7 @@ def test_otherwise_only_a_doubt_gets_the_reminder(source, rest):
     action = update(files_with(TWO_OUTPUTS + rest, source))
     assert list(action.edits) == ["main.tf"]
     assert "moved" not in action.title
-    assert (action.message is not None) is ((source, rest) in IN_DOUBT)
+    assert reminds(action) is ((source, rest) in IN_DOUBT)
 
 
 @pytest.mark.parametrize(("source", "rest"), NEEDED + UNNEEDED + IN_DOUBT)

@@ -94,7 +94,9 @@ def test_a_new_count_only_gets_the_reminder_if_any_file_shows_keys(tmp_path, res
     (offered,) = updates(editor.open("main.tf", OPTIONAL + KEYLESS))
     command = editor.ask("codeAction/resolve", offered).get("command")
     messages = editor.messages + (command["arguments"] if command else [])
-    assert ["`moved` blocks" in message for message in messages] == [True] * reminds
+    (message,) = messages
+    assert ("`moved` blocks" in message) is reminds
+    assert "The new code gives null while `aws_eip.a` is off" in message
 
 
 def test_the_light_bulb_offers_the_move_for_a_single_reference(editor):

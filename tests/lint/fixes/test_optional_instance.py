@@ -9,7 +9,7 @@ from splat_ls.base.span import apply_edits
 from splat_ls.ide.update_references import broken_references
 from tests.support.findings import files_of, findings_of
 from tests.support.modules import module_of
-from tests.support.optional_blocks import RESOURCE, SWITCH, applied, files_with, menu
+from tests.support.optional_blocks import RESOURCE, SWITCH, action_with, applied, files_with, menu
 
 OUTPUT = 'output "a" {\n  value = %s\n}\n'
 SINGLE = 'resource "terraform_data" "a" {\n  input = %s\n}\n'
@@ -91,6 +91,24 @@ def test_bulk_edits(splat_ls, reader, old, new):
     splat_ls("fix --unsafe")
     assert short(splat_ls.read("main.tf")) == expected
     assert splat_ls("check").status == (0 if new else 1)
+
+
+@pytest.mark.parametrize(
+    ("source", "uses", "value"),
+    [
+        (RESOURCE, ["X.id", "X.input"], "null"),
+        (RESOURCE, ["[X.id]", "[X.input]"], "an empty list"),
+        (RESOURCE, ["[X.id]", "X.id"], "null or an empty list"),
+        (ENABLED, ["X[0].id", "X[0].input"], "null"),
+        (RESOURCE, ["var.on ? X.id : null", 'try(X.id, "none")'], None),
+        (RESOURCE, ["var.on ? X.id : null", 'try(X.id, "none")', '"id-${X.id}"'], None),
+        (RESOURCE.replace(SWITCH, "count = 1"), ["X.id", "[X.id]"], None),
+    ],
+)
+def test_the_update_says_what_outputs_get_while_the_block_is_off(source, uses, value):
+    files = files_with("".join(f'output "o{number}" {{ value = {use} }}\n' for number, use in enumerate(uses)), source)
+    sentence = f"The new code gives {value} while `terraform_data.x` is off, which can end up in outputs."
+    assert action_with("Update", files).message == (value and sentence)
 
 
 @pytest.mark.parametrize("use", ["%s", "toset(%s)", 'formatlist("%%s", %s)', "[for id in %s : id]"])
