@@ -156,3 +156,24 @@ def test_a_move_that_cannot_be_edited_gets_the_reminder(rest, skipped):
     action = update(files_with(TWO_OUTPUTS + rest, SINGLE_MODULE), skipped_files=skipped)
     assert list(action.edits) == ["main.tf"]
     assert "`moved` blocks" in action.message
+
+
+WHOLE_USES = ["[for o in X : o.id]"]
+
+
+@pytest.mark.parametrize("use", WHOLE_USES)
+@pytest.mark.parametrize(("source", "rest"), [*NEEDED[:2], NEEDED[-1], *UNNEEDED, IN_DOUBT[-1], (SINGLE_MODULE, MOVE)])
+def test_a_use_of_the_whole_block_gets_the_label_and_the_note_of_an_index(use, source, rest):
+    def advice(value):
+        (_, finding), *_ = findings_of(files_with(f'output "a" {{ value = {value} }}\n' + rest, source))
+        return finding.notes("main.tf"), finding.advice.warning_suffix
+
+    assert advice(use) == advice("X[0].id")
+
+
+@pytest.mark.parametrize("use", WHOLE_USES)
+@pytest.mark.parametrize("source", [SINGLE_MODULE, SINGLE_RESOURCE])
+def test_only_an_index_shows_that_the_block_had_no_for_each(use, source):
+    whole = f'output "whole" {{ value = {use} }}\noutput "loop" {{ value = [for o in X : o.id] }}\n'
+    assert "`moved` blocks" in update(files_with(whole, source), at="for o in [mt]").message
+    assert update(files_with(whole + ONE_OUTPUT, source)).message is None
