@@ -52,6 +52,11 @@ d = element(aws_subnet.private[*].id, 0)
 e = element(concat(aws_vpc.main[*].id, [""]), 0)
 f = join("", aws_vpc.missing[*].id)
 g = coalescelist(aws_vpc.main[*].arn, [""])[0]`;
+const BROKEN_REFERENCES = `resource "aws_subnet" "private" { for_each = toset(["a", "b"]) }
+output "ids" { value = aws_subnet.private[*].id }
+output "arns" { value = aws_subnet.private[*].arn }`;
+const UPDATE_REFERENCES = "Update all 2 references to aws_subnet.private";
+const REMINDER = /^Warning: To avoid being destroyed, instances need moved blocks if the keys of aws_subnet\.private have changed\./;
 const TYPO_EXAMPLE = readFileSync(`${web}examples/11-find-a-typo.tf`, "utf8").trim();
 const FIRST_EXAMPLE = readFileSync(`${web}examples/01-get-all-ids.tf`, "utf8").trim();
 const PHONE = { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true };
@@ -330,6 +335,47 @@ moved {
   await opened.getByRole("button", { name: 'terraform_data.web["green"].id' }).first().click();
   await opened.locator(".cm-line", { hasText: 'value = terraform_data.web["green"].id' }).waitFor();
   await opened.locator("#all", { hasText: "No findings" }).waitFor();
+});
+
+test("an action's message is shown for as long as the action's text is", async (context) => {
+  const own = await openOwnPage(context, linkTo(BROKEN_REFERENCES));
+  const alert = own.getByRole("alert");
+  await buttonOf(own, UPDATE_REFERENCES).click();
+  await own.locator("#all", { hasText: "No findings" }).waitFor();
+  assert.match(await alert.innerText(), REMINDER);
+  const code = await alert.locator("code").allInnerTexts();
+  assert.deepEqual(code.slice(0, 2), ["moved", "aws_subnet.private"]);
+
+  await splat(own, '"arns"').click();
+  await own.locator(".explained", { hasText: "arn" }).waitFor();
+  assert.match(await alert.innerText(), REMINDER, "after a move of the cursor");
+  await buttonOf(own, "Undo").click();
+  assert.equal(await alert.innerText(), "", "after Undo");
+  await buttonOf(own, "Redo").click();
+  assert.match(await alert.innerText(), REMINDER, "after Redo");
+  await append(own, "\n# A comment");
+  await own.locator(".cm-line", { hasText: "# A comment" }).waitFor();
+  assert.equal(await alert.innerText(), "", "after an edit");
+  await buttonOf(own, "Undo").click();
+  assert.match(await alert.innerText(), REMINDER, "after undoing that edit");
+  await pickExample(own, "Get all ids with for_each");
+  assert.equal(await alert.innerText(), "", "in an example");
+  await own.getByRole("button", { name: "values(aws_subnet.private)[*].id" }).click();
+  await own.locator("#all", { hasText: "No findings" }).waitFor();
+  assert.equal(await alert.innerText(), "", "after an action without a message");
+});
+
+test("on a phone, an action's message is in view", async (context) => {
+  const phone = await openOwnPage(context, linkTo(BROKEN_REFERENCES), { device: PHONE });
+  const alert = phone.getByRole("alert");
+  await buttonOf(phone, UPDATE_REFERENCES).tap();
+  await phone.locator("#all", { hasText: "No findings" }).waitFor();
+  assert.match(await alert.innerText(), REMINDER);
+  const message = await alert.boundingBox();
+  const side = await phone.locator("aside").boundingBox();
+  assert.ok(message.y >= side.y, "The message is above the panel.");
+  assert.ok(message.y + message.height <= PHONE.viewport.height, "The message is below the screen.");
+  assert.deepEqual(await overflowingTexts(alert), []);
 });
 
 test("a click converts the old idioms, and one Undo restores them", async (context) => {

@@ -39,7 +39,7 @@ const saved = await SavedText.open({
 const copies = new Copies(EXAMPLE_TEXTS);
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const view = createEditor(find("#editor"), saved.text, worker, [
-  panel(find("aside"), find("#here"), find("#all")),
+  panel(find("aside"), find("#action-message"), find("#here"), find("#all")),
   EditorView.updateListener.of(afterUpdate),
   copies.extension(),
 ]);

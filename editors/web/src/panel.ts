@@ -2,7 +2,7 @@
 
 import { type Diagnostic, forEachDiagnostic, setDiagnosticsEffect } from "@codemirror/lint";
 import { LSPPlugin } from "@codemirror/lsp-client";
-import { type Extension, StateEffect, StateField } from "@codemirror/state";
+import { type Extension, StateEffect, StateField, type Text as Doc } from "@codemirror/state";
 import { Decoration, EditorView, type Tooltip, hoverTooltip } from "@codemirror/view";
 import { highlightCode } from "@lezer/highlight";
 import type { CodeAction, Hover, MarkupContent } from "vscode-languageserver-protocol";
@@ -17,6 +17,8 @@ const NOTHING_HERE = "Move the cursor to a splat to see what it means, or to any
 const SHOWN_ENTRIES = 100;
 const DOUBLE_CLICK_MILLISECONDS = 500;
 const DOUBLE_CLICK_PIXELS = 30;
+/** The server's command for an action's message, which is the command's only argument. */
+const SHOW_MESSAGE = "splat-ls.showMessage";
 
 /** The paragraphs of a hover other than its sentence and its notes, which may be missing. */
 const CODE_BLOCK = /^(`{3,})terraform\n(.*)\n\1$/;
@@ -40,10 +42,22 @@ const explained = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
+/** The text that an action has produced, and the action's message. */
+interface Outcome {
+  doc: Doc;
+  message: string;
+}
+
+const setOutcome = StateEffect.define<Outcome>();
+const lastOutcome = StateField.define<Outcome | undefined>({
+  create: () => undefined,
+  update: (outcome, { effects }) => effects.find((effect) => effect.is(setOutcome))?.value ?? outcome,
+});
+
 type Children = (Node | string)[];
 
-/** Keeps `here` up to date with the cursor, and `all` with the findings. Both scroll in `side`. */
-export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): Extension {
+/** Keeps `warning` up to date with the last action, `here` with the cursor, and `all` with the findings. They scroll in `side`. */
+export function panel(side: HTMLElement, warning: HTMLElement, here: HTMLElement, all: HTMLElement): Extension {
   let isAsking = false;
   let isOutdated = false;
 
@@ -78,9 +92,10 @@ export function panel(side: HTMLElement, here: HTMLElement, all: HTMLElement): E
     if (docChanged || selectionSet || hasFindings) {
       void update(view);
     }
+    patchChildren(warning, actionMessage(view));
   });
   ignoreSecondClicks(side);
-  return [explained, listener, hoverTooltip(tooltip)];
+  return [explained, lastOutcome, listener, hoverTooltip(tooltip)];
 }
 
 /**
@@ -180,6 +195,19 @@ function spanning(ranges: Range[]): Range | undefined {
 }
 
 // ------------------------------------------------------------------------------------- the answers
+
+/**
+ * Returns the last action's message, or nothing if the editor has another text than the action has produced.
+ *
+ * The message is about that text. For example, Undo removes the message, and Redo brings the message back.
+ */
+function actionMessage({ state }: EditorView): HTMLElement[] {
+  const outcome = state.field(lastOutcome);
+  if (!outcome?.message || !outcome.doc.eq(state.doc)) {
+    return [];
+  }
+  return [element("p", "", element("strong", "", "Warning:"), " ", ...inline(outcome.message))];
+}
 
 function* messages(view: EditorView, position: number): Generator<HTMLElement> {
   for (const { severity, message, source } of findingsAt(view, position)) {
@@ -337,10 +365,12 @@ function sections(view: EditorView, { fixes, rewrites, ignores }: Menu, expressi
 /** Returns a button for each action. `expression` is the code that the panel goes on explaining after an action. */
 function buttons(view: EditorView, actions: CodeAction[], expression: Range | undefined): HTMLElement {
   const { doc } = view.state;
-  const items = actions.map(({ title, edit }) => {
+  const items = actions.map(({ title, edit, command }) => {
     const apply = (): void => {
       if (view.state.doc === doc) { // Otherwise, there are new buttons in a moment.
         applyEdits(view, Object.values(edit!.changes!).flat(), expression);
+        const message = command?.command === SHOW_MESSAGE ? String(command.arguments![0]) : "";
+        view.dispatch({ effects: setOutcome.of({ doc: view.state.doc, message }) });
       }
     };
     return element("li", "", button(view, apply, ...inline(title.replace(/^Use /, ""))));
