@@ -174,3 +174,18 @@ def test_a_module_gets_enabled_instead_of_its_count(tmp_path, child, on):
     write(tmp_path, applied(action_with("moved", files), files))
     changes = [actions for actions, _, _ in plan_changes(tmp_path).values()]
     assert changes == ([] if is_opentofu or on == "true" else [["create"]])
+
+
+@pytest.mark.parametrize("source", [RESOURCE, MODULE], ids=["resource", "module"])
+def test_a_reader_that_counts_the_instances_survives_the_loss_of_the_count(tmp_path, source):
+    reader = 'resource "terraform_data" "a" {\n  count = length(X) == 1 ? 1 : 0\n  input = X[0].id\n}\n'
+    files = files_with(reader, source)
+    write(tmp_path, files)
+    outputs(tmp_path)
+
+    files["x.tf"] = files["x.tf"].replace(f"  {SWITCH}\n", "")
+    # The update leaves the length of a module to the author.
+    if source is MODULE:
+        files = applied(action_with("length(", files, at="length"), files)
+    write(tmp_path, applied(action_with("Update", files, at=r"x\[0"), files))
+    assert plan_changes(tmp_path) == {}

@@ -158,7 +158,7 @@ def test_a_move_that_cannot_be_edited_gets_the_reminder(rest, skipped):
     assert "`moved` blocks" in action.message
 
 
-WHOLE_USES = ["[for o in X : o.id]"]
+WHOLE_USES = ["[for o in X : o.id]", "length(X)"]
 
 
 @pytest.mark.parametrize("use", WHOLE_USES)
@@ -174,6 +174,7 @@ def test_a_use_of_the_whole_block_gets_the_label_and_the_note_of_an_index(use, s
 @pytest.mark.parametrize("use", WHOLE_USES)
 @pytest.mark.parametrize("source", [SINGLE_MODULE, SINGLE_RESOURCE])
 def test_only_an_index_shows_that_the_block_had_no_for_each(use, source):
-    whole = f'output "whole" {{ value = {use} }}\noutput "loop" {{ value = [for o in X : o.id] }}\n'
+    loop = WHOLE_USES[0]
+    whole = f'output "whole" {{ value = [{use}, {loop}, {loop}] }}\n'
     assert "`moved` blocks" in update(files_with(whole, source), at="for o in [mt]").message
     assert update(files_with(whole + ONE_OUTPUT, source)).message is None
