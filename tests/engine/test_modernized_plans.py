@@ -27,7 +27,12 @@ IDIOMS = [
     'concat(X[*].id, terraform_data.spare[*].id, [""])[0]',
 ]
 """Idioms that work whether or not `X` has instances."""
-IDIOMS_WITH_INSTANCE = ["element(X[*].id, 0)", "element(X.*.id, count.index)"]
+IDIOMS_WITH_INSTANCE = [
+    "element(X[*].id, 0)",
+    "(X[*].id)[0]",
+    "(X[*].triggers_replace)[0].name",
+    "element(X.*.id, count.index)",
+]
 PLACES = [
     'resource "terraform_data" "NAME" {\n  triggers_replace = IDIOM\n}',
     'resource "terraform_data" "NAME" {\n  triggers_replace = var.on && IDIOM != ""\n}',

@@ -77,6 +77,10 @@ def fixed(splat_ls, text, files=None):
         ('concat(aws_vpc.a[*].id, aws_vpc.b[*].id, [""])[0]', 'try(aws_vpc.a[0].id, aws_vpc.b[0].id, "")'),
         ("coalescelist(aws_vpc.a[*].id, aws_vpc.b[*].id)[0]", "try(aws_vpc.a[0].id, aws_vpc.b[0].id)"),
         ("element(aws_vpc.a[*].id, 0)", "aws_vpc.a[0].id"),
+        ("(aws_vpc.a[*].id)[0]", "aws_vpc.a[0].id"),
+        ("(other_thing.a[*].identity)[0][0].id", "other_thing.a[0].identity[0].id"),
+        ("(other_thing.a[*].disks)[0][*].id", "other_thing.a[0].disks[*].id"),
+        ("(aws_vpc.a[*].tags)[0][(other_thing.a[*].key)[0]]", "aws_vpc.a[0].tags[other_thing.a[0].key]"),
         ('join("", data.aws_ami.a[*].id)', 'try(data.aws_ami.a[0].id, "")'),
         ('join("", other_thing.a[*].name)', 'try(other_thing.a[0].name, "")'),
         ('join("", other_thing.a[*].role_arn)', 'try(other_thing.a[0].role_arn, "")'),
@@ -210,7 +214,8 @@ def listed_reasons(splat_ls, text, files=None):
 @pytest.mark.parametrize(
     "code",
     [
-        "(aws_vpc.a[*].id)[0]",
+        "(aws_subnet.two[*].id)[0]",
+        "(var.hosts[*].name)[0]",
         "join(var.id, aws_vpc.a[*].id)",
         'join(",", aws_subnet.two[*].id)',
         'concat(["a"], aws_vpc.a[*].id)[0]',
@@ -390,3 +395,37 @@ def test_rewriting_needs_both_the_rule_and_unsafe(splat_ls, settings, command, i
 def test_the_message_names_the_idiom_and_its_replacement(splat_ls, code, outline):
     splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": WITH_A % f"name = {code}"})
     assert f"`{outline}` is an old idiom: use `aws_vpc.a[" in splat_ls(f"{CHECK} --format concise").out
+
+
+@pytest.mark.parametrize("steps", ["", ".b"])
+@pytest.mark.parametrize(
+    "place",
+    [OUTPUT, WITH_A % "name = %s", COUNTED, CALL % "counts", OUTPUT % 'try(%s, "")', 'provider "aws" { a = %s }'],
+)
+@pytest.mark.parametrize(
+    "splat",
+    [
+        "other_thing.a[*].x",
+        "data.other_thing.a[*].x",
+        "aws_vpc.a[*].tags",
+        "aws_vpc.a[*].added_next_year",
+        "aws_vpc.a[*]",
+        "aws_vpc.b[*].tags",
+        "aws_subnet.two[*].tags",
+        "module.remote[*].x",
+        "var.items[*].x",
+    ],
+)
+def test_parentheses_are_rewritten_wherever_element_is(splat_ls, splat, place, steps):
+    with_element = place % f"element({splat}, 0){steps}"
+    with_parentheses = place % f"({splat})[0]{steps}"
+    rewritten = fixed(splat_ls, with_element)
+    assert fixed(splat_ls, with_parentheses) == (with_parentheses if rewritten == with_element else rewritten)
+
+
+def test_both_commands_leave_no_parentheses(splat_ls):
+    splat_ls.write({"declarations.tf": DECLARATIONS, "main.tf": OUTPUT % "other_thing.a.*.device[0]"})
+    assert f"run `splat-ls {FIX}`" in splat_ls("fix").out
+    assert splat_ls.read("main.tf") == OUTPUT % "(other_thing.a[*].device)[0]"
+    splat_ls(FIX)
+    assert splat_ls.read("main.tf") == OUTPUT % "other_thing.a[0].device"

@@ -29,6 +29,8 @@ def notes(context: NodeContext) -> tuple[str, ...]:
     # The call in `concat(x[*].id, [""])[0]` stands for the whole idiom, because that idiom has no other function.
     if verdict is None and isinstance(context.consumer, Traversal):
         verdict = modern_idiom(context.outer.parent)
+    if verdict and not verdict.is_old:
+        verdict = None
     deciding = [splat.context for splat in verdict.idiom.splats] if verdict else [context]
     block, *others = {_deciding_block(part) for part in deciding}
     # Quote no `count` if several blocks decide, because one quote would suggest that its block decides alone.

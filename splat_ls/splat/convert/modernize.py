@@ -53,6 +53,14 @@ class Verdict(Record):
     """The fix that `fix --unsafe` applies. None if there's a `reason`."""
 
     @property
+    def is_old(self) -> bool:
+        """Whether to call the code an old idiom.
+
+        `(x[*].a)[0]` is only old where it's rewritten, because the manual recommends those parentheses elsewhere.
+        """
+        return self.fix is not None or not self.idiom.is_parenthesized
+
+    @property
     def menu(self) -> Iterator[Conversion]:
         """The conversions that the author can choose from, best first."""
         if self.form:
@@ -84,7 +92,7 @@ def _verdict(context: NodeContext) -> Verdict | None:
 
     reads = [f"{splat.source_code}[{idiom.index}]{splat.each_code}" for splat in idiom.splats]
     arguments = ", ".join(filter(None, (*reads, idiom.fallback_code)))
-    code = f"try({arguments})" if writes_try else reads[0]
+    code = f"try({arguments})" if writes_try else reads[0] + idiom.later_steps
     limits = bulk_limits(idiom, writes_try=writes_try)
     warnings = [limit.warning for limit in limits if limit.warning]
     if writes_try:
@@ -97,7 +105,7 @@ def _verdict(context: NodeContext) -> Verdict | None:
         return Verdict(idiom, form, reason=as_clause(fix.reason))
     # Skip an idiom in the fallback of another idiom, because the outer rewrite moves that fallback into `try`.
     outer_verdicts = (modern_idiom(context.attribute.context_of(parent)) for parent in context.parents)
-    if any(verdict and verdict.fix for verdict in outer_verdicts):
+    if any(verdict and verdict.fix and verdict.idiom.fallback for verdict in outer_verdicts):
         return Verdict(idiom, replace(form, needs_warning=True), reason="it's the fallback of another idiom")
     return Verdict(idiom, form, fix=replace(fix, remark=Effect.ADDS_TRY) if writes_try else fix)
 
@@ -106,7 +114,8 @@ def modern_idioms(attribute: AttributeContext) -> Iterator[Verdict]:
     """Yields the verdict on each old idiom in an attribute."""
     # The search for `*` is a fast path, because few attributes have a splat.
     if "*" in attribute.placed.attribute.text:
-        yield from filter(None, (modern_idiom(context) for _, context in attribute.nodes(Node)))
+        verdicts = (modern_idiom(context) for _, context in attribute.nodes(Node))
+        yield from (verdict for verdict in verdicts if verdict and verdict.is_old)
 
 
 def _mistake_in(context: NodeContext) -> str | None:

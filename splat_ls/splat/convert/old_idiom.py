@@ -54,6 +54,10 @@ class OldIdiom(Record):
     fallback: Expression | None = None
     """The `b` of `concat(x[*].a, [b])`."""
     is_join: bool = False
+    is_parenthesized: bool = False
+    """Whether the code is `(x[*].a)[0]` of a block, which plain `fix` writes for `x.*.a[0]`."""
+    later_steps: str = ""
+    """The `.b` of `(x[*].a)[0].b`."""
 
     @property
     def fallback_code(self) -> str | None:
@@ -78,6 +82,11 @@ def old_idiom(context: NodeContext) -> OldIdiom | None:
                 return _one_element(context, list_, index=index)
         case Traversal(source=list_, steps=(step,)) if number_of(step) == 0 and isinstance(unwrap(list_), Call):
             return _one_element(context, list_, index="0")
+        case Traversal(source=list_, steps=(step, *_)) if number_of(step) == 0:
+            found = _splats_of(context, [list_])
+            if found and whole_block(context, found[0].site.source):
+                later_steps = context.source_text[step.end : context.node.end]
+                return OldIdiom(context, "(…)[0]", found, is_parenthesized=True, later_steps=later_steps)
         case Call(name="join", arguments=(glue, *lists), expand=False) if found := _splats_of(context, lists):
             separator = literal_text(unwrap(glue))
             # A separator makes the call ordinary code, unless the list never has a second element.

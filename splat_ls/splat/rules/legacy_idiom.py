@@ -53,6 +53,8 @@ locals {
   d = join("", terraform_data.subnet[*].id)
   e = element(terraform_data.subnet[*].id, 0)
   f = length(terraform_data.vpc) > 0 ? terraform_data.vpc[0].id : null
+  g = (terraform_data.vpc[*].id)[0]                       # legacy-idiom: terraform_data.vpc[0].id
+  h = (terraform_data.subnet[*].id)[0]
 }
 """
 

@@ -126,6 +126,8 @@ def test_a_resource_that_only_exists_with_the_block_needs_no_fallback_or_label()
             "`aws_vpc.two[count.index].id` (can fail `plan -refresh-only`)",
         ),
         (OUTPUT % "$0element(var.hosts[*].name, 0)", "`var.hosts[0].name` (check the plan)"),
+        (OUTPUT % "$0(aws_vpc.two[*].id)[0]", "`aws_vpc.two[0].id` (only waits for that instance)"),
+        (OUTPUT % "$0(aws_vpc.two[*].tags)[0].Name", "`aws_vpc.two[0].tags.Name` (only waits for that instance)"),
         (OUTPUT % "$0element(aws_vpc.a[*], 0)", "`aws_vpc.a[0]` (check the plan)"),
         (
             'resource "aws_eip" "x" { name = $0concat(var.hosts[*].name, [""])[0] }\n',
