@@ -11,6 +11,7 @@ from splat_ls.lint.fixes.fix import Fix, compatible
 from splat_ls.terraform.index.module_index import _FileIndex
 from tests.support.baselines import UPDATE, entries
 from tests.support.modules import module_of
+from tests.support.moves import moved
 
 
 def calls_in(function, name=None):
@@ -134,3 +135,43 @@ def test_the_readers_of_a_local_are_searched_once(splat_ls):
 
 def test_the_nodes_of_a_reader_are_walked_once(splat_ls):
     check_chain(splat_ls, "walk_with_parents")
+
+
+IDS = 'variable "ids" { type = list(string) }\n'
+OPTIONAL = 'variable "on" { default = %s }\nresource "terraform_data" "x" { count = var.on ? 1 : 0 }\n'
+
+
+def test_the_search_for_moves_is_linear_in_the_called_modules(splat_ls):
+    def calls_for(count):
+        broken = OPTIONAL % "true" + 'output "id" { value = terraform_data.x.id }\n'
+        splat_ls.write({f"{count}/m/{n}/main.tf": broken for n in range(count)})
+        calls = [f'module "m{n}" {{ source = "./m/{n}" }}\n' for n in range(count)]
+        moves = [moved(f"terraform_data.m{n}", f"module.m{n}.terraform_data.x") for n in range(count)]
+        splat_ls.write({f"{count}/main.tf": "".join(calls + moves)})
+
+        def run():
+            assert splat_ls(f"check -j1 {count}/m").out.count("If the `count` is new") == count
+
+        return calls_in(run, name="inside")
+
+    assert calls_for(40) < 4.5 * calls_for(10)
+
+
+@pytest.mark.parametrize("on", ["true", "false"])
+@pytest.mark.parametrize(("width", "passed"), [(3, "var.ids"), (1, "concat(var.ids, var.ids)")])
+def test_following_a_list_is_linear_in_the_levels_of_calls(splat_ls, on, width, passed):
+    def calls_to(level, value):
+        return "".join(f'module "c{n}" {{\n  source = "../{level}"\n  ids = {value}\n}}\n' for n in range(width))
+
+    def calls_for(levels):
+        files = {level: IDS + calls_to(level + 1, passed) for level in range(1, levels)}
+        files[0] = OPTIONAL % on + calls_to(1, "[terraform_data.x.id]")
+        files[levels] = IDS + "locals { size = length(var.ids) }\n"
+        splat_ls.write({f"{levels}/{level}/main.tf": text for level, text in files.items()})
+
+        def run():
+            assert "--unsafe`" in splat_ls(f"check -j1 {levels}/0").out
+
+        return calls_in(run, name="final_uses")
+
+    assert calls_for(6) < 2.5 * calls_for(3)

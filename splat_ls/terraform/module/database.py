@@ -119,5 +119,5 @@ class ModuleDatabase(Generic[M_co]):
         for name, child in self.sources.children.items():
             call = self.sources.index.declaration(f"module.{name}")
             assert call
-            by_code[tuple(attribute.text for _, attribute in call.block.attributes)] = child.database
+            by_code[call.block.attribute_texts] = child.database
         return list(by_code.values())

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from itertools import chain
 
 from splat_ls.base.span import Offset
@@ -219,14 +219,25 @@ def final_uses(context: NodeContext, passes_on: Callable[[NodeContext], bool] | 
 
 
 def uses_across_calls(context: NodeContext, passes_on: Callable[[NodeContext], bool]) -> Iterator[NodeContext]:
-    """Like `final_uses`, but follows the argument of a module call to its uses in the called module."""
-    for use in final_uses(context, passes_on):
-        called = None if use.consumer or repetition_of(use.placed) else use.attribute.called
-        if called is None:
-            yield use
-        elif use.guard.reach is not Tristate.NO:
-            for reader in readers(called, use.attribute.child_variable):
-                yield from uses_across_calls(reader, passes_on)
+    """Like `final_uses`, but follows the argument of a module call to its uses in the called module.
+
+    Of a module's calls with identical arguments, only one is followed, because the others have the same uses.
+    For example, ten levels of three such calls each have 59,049 paths. `MAX_NESTED_CALLS` limits the other calls.
+    """
+    # Each entry has a node, and the arguments of the calls that lead to that node.
+    waiting: list[tuple[NodeContext, Hashable]] = [(context, ())]
+    seen = set()
+    for start, outer_calls in waiting:
+        for use in final_uses(start, passes_on):
+            called = None if use.consumer or repetition_of(use.placed) else use.attribute.called
+            if called is None:
+                yield use
+                continue
+            calls = outer_calls, use.placed.blocks[0].attribute_texts
+            variable = use.attribute.child_variable
+            if use.guard.reach is not Tristate.NO and (calls, variable) not in seen:
+                seen.add((calls, variable))
+                waiting += [(reader, calls) for reader in readers(called, variable)]
 
 
 def picks_part(reader: NodeContext) -> bool:

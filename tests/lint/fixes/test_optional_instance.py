@@ -111,6 +111,20 @@ def test_the_update_says_what_outputs_get_while_the_block_is_off(source, uses, v
     assert action_with("Update", files).message == (value and sentence)
 
 
+@pytest.mark.parametrize("sizes", [(0, 1), (1, 0)])
+def test_a_list_is_followed_into_each_call_with_other_arguments(splat_ls, sizes):
+    call = 'module "%s" {\n  source = "%s"\n  ids    = %s\n  %s\n}\n'
+    variables = 'variable "ids" { type = list(string) }\nvariable "size" { default = 0 }\n'
+    first, second = (call % (f"a{size}", "./outer", "local.ids", f"size = {size}") for size in sizes)
+    files = files_with("locals { ids = [X.id] }\n" + first + second)
+    files["outer/main.tf"] = variables + call % ("b", "../middle", "var.ids", "size = var.size")
+    files["middle/main.tf"] = variables + call % ("c", "../inner", "var.ids", "count = var.size")
+    files["inner/main.tf"] = variables + SINGLE % "var.ids"
+    splat_ls.write(files)
+    splat_ls("fix --unsafe")
+    assert splat_ls.read("main.tf") == files["main.tf"]
+
+
 @pytest.mark.parametrize("use", ["%s", "toset(%s)", 'formatlist("%%s", %s)', "[for id in %s : id]"])
 def test_only_the_author_gives_a_resource_an_empty_list(splat_ls, use):
     reader = f'resource "aws_instance" "a" {{\n  vpc_security_group_ids = {use}\n}}\n'
