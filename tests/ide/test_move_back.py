@@ -9,6 +9,7 @@ from tests.support.optional_blocks import MODULE, RESOURCE, SWITCH, action_with,
 SINGLE_MODULE = MODULE.replace(f"  {SWITCH}\n\n", "")
 SINGLE_RESOURCE = RESOURCE.replace(f"  {SWITCH}\n", "")
 ENABLED = "lifecycle { enabled = var.on }"
+ENABLED_MODULE = MODULE.replace(SWITCH, ENABLED)
 ONE_OUTPUT = 'output "a" { value = X[0].id }\n'
 TWO_OUTPUTS = ONE_OUTPUT + 'output "b" { value = [X[0].id] }\n'
 READER = 'resource "terraform_data" "a" {\n  %s\n  input = X[count.index].id\n}\n'
@@ -169,6 +170,19 @@ def test_a_use_of_the_whole_block_gets_the_label_and_the_note_of_an_index(use, s
         return finding.notes("main.tf"), finding.advice.warning_suffix
 
     assert advice(use) == advice("X[0].id")
+
+
+def test_the_length_of_a_module_with_enabled_names_the_move(splat_ls):
+    splat_ls.write(files_with('output "a" { value = length(X) > 0 }\n', ENABLED_MODULE))
+    report = splat_ls("check").out
+    assert "help: Use `module.x[*]` (may need a `moved` block)" in report
+    assert "a `moved` block with `from = module.x[0]` and `to = module.x` to avoid" in report
+
+
+def test_an_update_that_adds_the_move_does_not_ask_for_it():
+    action = update(files_with('output "a" { value = length(X) > 0 ? X[0].id : null }\n', ENABLED_MODULE))
+    assert action.title == "Update all 2 references to `module.x`, and add a `moved` block"
+    assert "moved" not in (action.message or "")
 
 
 @pytest.mark.parametrize("use", WHOLE_USES)
