@@ -67,6 +67,17 @@ def test_a_block_with_instances_is_quiet(repetition):
     assert codes(OUTPUT % "length(X)", RESOURCE.replace(SWITCH, repetition)) == []
 
 
+@pytest.mark.parametrize(
+    ("value", "code"),
+    [
+        ("X[length(X) - 1].id", "wrong-instance-key"),
+        ("try(X.input.names[length(X)], null)", "single-value-splat"),
+    ],
+)
+def test_the_length_in_an_index_of_the_block_goes_with_that_index(value, code):
+    assert codes(OUTPUT % value) == [code]
+
+
 def test_a_block_with_enabled_only_gets_its_own_finding():
     assert codes(OUTPUT % "length(X)", RESOURCE.replace(SWITCH, "lifecycle { enabled = var.on }")) == ["missing-splat"]
 
