@@ -144,7 +144,9 @@ def _fixes_for_off(reference: BlockReference) -> Iterable[_Ranked]:
         # The index comes first in a joined list, because an omitted item often breaks the string.
         # For example, `join("", [x.arn, "/*"])` would give "/*".
         is_joined = any(use.consuming_function == "join" for use in final_uses(context))
-        return [(_Rank.DOUBTFUL if is_joined else _Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
+        # The index also comes first for a list's only item, because few authors want `concat(x[*].id)`.
+        is_doubtful = is_joined or context.is_alone_in_brackets
+        return [(_Rank.DOUBTFUL if is_doubtful else _Rank.WORKS_WHILE_OFF, _labeled(fix, label, reference))]
     if context.consuming_function == "concat" or context.consuming_loop or context.is_dynamic_for_each:
         return _or_empty(reference)
     if _takes_null(context):

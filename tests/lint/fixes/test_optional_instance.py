@@ -238,7 +238,7 @@ LIST = "Use `X[*].id` (a list)"
         (OUTPUT % 'var.other ? X.id : ""', [MAY_FAIL, NULL]),
         (OUTPUT % "[X.id]", [WITHOUT_BRACKETS, FAILS]),
         (OUTPUT % 'flatten([X.id, ["a"]])', ["Use `X[*].id` (empty while off)", FAILS]),
-        (OUTPUT % "[X.id /* A */]", ["Use `concat(X[*].id /* A */)` for the whole list (empty while off)", FAILS]),
+        (OUTPUT % "[X.id /* A */]", [FAILS, "Use `concat(X[*].id /* A */)` for the whole list (empty while off)"]),
         (OUTPUT % 'join(",", X.id)', ["Use `X[*].id` (empty while off)"]),
         (OUTPUT % '["a", X.id]', [OMITTED, FAILS]),
         (
