@@ -107,7 +107,7 @@ def test_bulk_edits(splat_ls, reader, old, new):
 )
 def test_the_update_says_what_outputs_get_while_the_block_is_off(source, uses, value):
     files = files_with("".join(f'output "o{number}" {{ value = {use} }}\n' for number, use in enumerate(uses)), source)
-    sentence = f"The new code gives {value} while `terraform_data.x` is off, which can end up in outputs."
+    sentence = f"The new code gives {value} while `terraform_data.x` is off. Check any output or argument that gets it."
     assert action_with("Update", files).message == (value and sentence)
 
 
