@@ -56,3 +56,10 @@ def test_a_linked_file_waits_until_each_module_has_the_move(splat_ls, tmp_path, 
     (tmp_path / "prod/main.tf").symlink_to(Path("../dev/main.tf"))
     splat_ls("fix --unsafe dev prod")
     assert (splat_ls.read("dev/main.tf") == text) is waits
+
+
+def test_a_move_is_found_above_a_cycle_of_calls(splat_ls):
+    stack = CALLS + 'module "root" { source = "../" }\n'
+    outer = moved("aws_vpc.a", "module.stack.module.net.aws_vpc.a")
+    splat_ls.write({"main.tf": STACK + outer, "stack/main.tf": stack, "stack/net/main.tf": GAINED})
+    assert "add a `moved` block with" in splat_ls("check stack/net").out
